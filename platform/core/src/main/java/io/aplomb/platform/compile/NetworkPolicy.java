@@ -82,7 +82,7 @@ public record NetworkPolicy(
     public static NetworkPolicy of(Platform platform) {
         NetworkAccess access = platform.network();
         Set<String> trusted = texts(access.trusted());
-        // The kernel can choose the entry's address as the source of its holder's connections.
+        // As version 1.0.0-rc1 has defined it, this address is the source of its holder's packets.
         if (platform.entry().address().v6()) {
             trusted.add(platform.entry().address().toString());
         }

@@ -68,8 +68,7 @@ record Resources(Platform platform, LocalFiles files) {
                         IPV6_ADDRESS,
                         entry.ipv6Address().get(),
                         entry.ipv6().orElseThrow().prefixBits());
-        // The machine's own connections must not come from an address that moves.
-        create.add(create.indexOf("op"), "preferred_lft=0");
+
         List<String> colocation =
                 Script.split(
                         "constraint colocation add %s with %s INFINITY influence=false id=%s"
@@ -88,6 +87,10 @@ record Resources(Platform platform, LocalFiles files) {
         create.addAll(List.of("aplomb:IPaddr2", "ip=" + address));
         if (prefixBits > 0) {
             create.add("cidr_netmask=" + prefixBits);
+        }
+        if (address.v6()) {
+            // The machine's own packets must not come from an address that moves.
+            create.add("preferred_lft=0");
         }
         String start = "";
         if (entry.move().isPresent()) {

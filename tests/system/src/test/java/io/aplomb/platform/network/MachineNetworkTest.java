@@ -43,7 +43,7 @@ class MachineNetworkTest {
     private static final int REFUSAL_MS = 300;
     private static final int ANSWER_MS = 30_000;
 
-    @TempDir private Path directory;
+    @TempDir Path directory;
     private Host first;
     private Host second;
 
