@@ -22,9 +22,9 @@ final class PasswordKeys {
     /** Far more than the users of a platform. Wrong passwords count too. */
     private static final int MAX_ENTRIES = 1_000;
 
-    /** The server is not yet verified, so it may ask for less than a million iterations. */
+    /** The server is not yet verified, so it may ask for at most 99,999 iterations. */
     private static final Pattern CHALLENGE =
-            Pattern.compile("r=[^,]+,s=([^,]{1,200}),i=([1-9][0-9]{0,5})");
+            Pattern.compile("r=[^,]+,s=([^,]{1,200}),i=([1-9][0-9]{0,4})");
 
     /** The characters that SASLprep removes (RFC 3454, table B.1). */
     private static final String IGNORED =

@@ -137,9 +137,13 @@ public record Desired(
         return text.stripTrailing() + "\n\n" + MARKER;
     }
 
-    /** The route of version 1.0.0-rc1, which a copy may have, lacks the argument {@code secure}. */
+    /** Returns a {@link #databaseRoute} as version 1.0.0-rc1 has written it. */
+    public static String formerRoute(String route) {
+        return route.replace(" secure\n", "\n");
+    }
+
     private static String withRoute(String text, String route) {
-        String former = route.replace(" secure\n", "\n");
+        String former = formerRoute(route);
         if (text.contains(route)) {
             return text;
         }

@@ -46,6 +46,7 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
     private static boolean startsServer(Step step) {
         return step instanceof Step.Perform(Operation operation)
                 && !(operation instanceof Operation.RunRelease)
+                && step.inverse().isEmpty()
                 && matters(step);
     }
 

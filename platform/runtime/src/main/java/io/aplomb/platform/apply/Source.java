@@ -2,7 +2,6 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.host.account.SystemAccount;
-import io.aplomb.host.events.EventJournal;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
@@ -143,24 +142,8 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         Map<String, Path> paths = new HashMap<>();
         PlatformFile contents =
                 parse(file, path, name -> Files.exists(paths.computeIfAbsent(name, places)));
-        for (String name : contents.main().entry().certificate().stream().toList()) {
-            if (isLocalCertificate(name, places.apply(name), contents)) {
-                paths.put(name, places.apply(name));
-            }
-        }
         return new Source(
                 path.toAbsolutePath(), (int) Files.getAttribute(path, "unix:uid"), contents, paths);
-    }
-
-    /**
-     * On a machine of the platform, an absolute path names the file of each balancer. Another
-     * program may renew that file, and a copy would then expire.
-     */
-    private static boolean isLocalCertificate(String name, Path place, PlatformFile contents) {
-        boolean installed =
-                place.equals(Path.of(name).normalize())
-                        && contents.siteOf(EventJournal.nodeName(System.getenv())).isPresent();
-        return !installed && Files.isRegularFile(place) && Files.isReadable(place);
     }
 
     private static PlatformFile parse(String file, Path path, Predicate<String> exists)

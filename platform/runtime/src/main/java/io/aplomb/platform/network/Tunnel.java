@@ -110,7 +110,7 @@ final class Tunnel {
             String _ = publicKey();
             if (device.isEmpty() || device.get().index() != configuredIndex) {
                 int index = start(network, routes.self());
-                wg(configuration(settings), "syncconf", name, "/dev/stdin");
+                wg(configuration(settings), "syncconf", name, "/proc/self/fd/0");
                 routes.addRoutes(index);
                 routes.removeOthers();
                 configuredIndex = index;

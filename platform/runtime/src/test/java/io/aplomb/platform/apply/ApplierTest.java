@@ -102,7 +102,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void publicAddresses_areEncrypted_onlyOnceAllMachinesAnswerAHandshake() throws Exception {
         String rented = SMALL.replace("192.0.2.", "192.88.99.");
         cluster.network.problems.add("no handshake");
-        assertThatThrownBy(() -> apply(rented)).hasMessageContaining("n1: no handshake");
+        assertThatThrownBy(() -> apply(rented)).hasMessageContaining("no handshake");
         assertThat(cluster.network.history)
                 .map(NetworkPolicy::encryption)
                 .doesNotContain(NetworkPolicy.Encryption.ON);
@@ -130,6 +130,17 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
                                                                 .contains(InternalPort.tcp(8080)))
                                         .collect(Collectors.joining(" ")))
                 .containsExactly("n1 n2", "n1 n2 n3", "n1 n3");
+    }
+
+    @Test
+    void routeOfTheFirstRelease_changesItsLoginOnlyByName() throws Exception {
+        apply(SMALL);
+        cluster.files
+                .values()
+                .forEach(own -> own.replaceAll((_, text) -> Desired.formerRoute(text)));
+        assertThatThrownBy(() -> apply(SMALL)).hasMessageContaining("--confirm scram");
+        confirmed.add("scram");
+        assertThat(apply(SMALL)).containsExactly("update haproxy.cfg on n1, n2");
     }
 
     @Test

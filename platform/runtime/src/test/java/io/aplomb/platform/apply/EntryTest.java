@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the certificate and the IPv6 address of an entry are applied. */
 class EntryTest {
@@ -22,13 +20,12 @@ class EntryTest {
         return FakePlatform.FILE.replace("2.100}", "2.100, " + keys + "}");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void localCertificate_isCopied_andAgainWhenRenewed(boolean absolute) throws Exception {
+    @Test
+    void localCertificate_isCopied_andAgainWhenRenewed() throws Exception {
         Path pem = Files.writeString(directory.resolve("site.pem"), PEM);
-        String file = file("tls: {certificate: %s}".formatted(absolute ? pem : "site.pem"));
+        String file = file("tls: {certificate: site.pem}");
         FakePlatform platform = new FakePlatform(directory, file);
-        platform.cluster.lacking.add(pem.toString());
+
         platform.assertConverged(file);
         String before = platform.cluster.files().toString();
 
