@@ -48,6 +48,7 @@ class SshTargetTest {
             case $3 in *'uname -n'*) cat "$2" ;; *mktemp*) echo /var/tmp/aplomb-bundle.1 ;;
               *'cat >'*) cat >"copy-${3##*/}" ;; *base64*) printf 'Welcome\\n\\nAP8K' ;;
               *' rm -rf '*) touch removed ;; *' aplomb host auth'* | *' aplomb cluster token'*) cat >/dev/null ;;
+              */etc/aplomb/admitted*) echo "$2 ${3##* sh }" >>admitted ;;
               *) echo "$2 aplomb ${3##* aplomb }" >>calls; exit "$(cat code 2>/dev/null || echo 0)" ;; esac
             """;
 
@@ -166,6 +167,9 @@ class SshTargetTest {
                 .isZero();
 
         assertThat(directory.resolve("copy-2-key")).hasContent("a secret");
+        assertThat(Files.readAllLines(directory.resolve("admitted")))
+                .hasSize(2)
+                .allMatch(line -> line.contains("192.0.2.11") && line.contains("192.0.2.12"));
         assertThat(directory.resolve("calls"))
                 .hasContent(
                         "n1 aplomb rebuild --key %1$s/2-key --bundle=%1$s/bundle"
