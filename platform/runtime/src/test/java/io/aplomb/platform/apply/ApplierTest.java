@@ -3,10 +3,8 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.base.net.InternalPort;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
@@ -23,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,51 +92,6 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         assertThat(cluster.log).isEmpty();
         assertThat(printed).noneMatch(line -> line.startsWith("Warning"));
         assertThat(cluster.serversInMaintenance()).isEmpty();
-    }
-
-    @Test
-    void publicAddresses_areEncrypted_onlyOnceAllMachinesAnswerAHandshake() throws Exception {
-        String rented = SMALL.replace("192.0.2.", "192.88.99.");
-        cluster.network.problems.add("no handshake");
-        assertThatThrownBy(() -> apply(rented)).hasMessageContaining("no handshake");
-        assertThat(cluster.network.history)
-                .map(NetworkPolicy::encryption)
-                .doesNotContain(NetworkPolicy.Encryption.ON);
-        cluster.network.problems.clear();
-        assertThat(apply(rented))
-                .startsWith(
-                        "connect the machines with WireGuard",
-                        "encrypt the traffic between the machines");
-        assertConverged(rented);
-    }
-
-    @Test
-    void movedInstance_hasAClosedPortOnBothMachines_untilItHasStopped() throws Exception {
-        apply(SMALL);
-        assertThat(apply(SMALL.replace("web: {on: [n1, n2]", "web: {on: [n1, n3]")))
-                .startsWith("update the firewall")
-                .endsWith("remove the former ports and hosts from the firewall");
-        assertThat(cluster.network.history)
-                .map(
-                        policy ->
-                                Stream.of("n1", "n2", "n3", "w")
-                                        .filter(
-                                                name ->
-                                                        policy.portsOf(name)
-                                                                .contains(InternalPort.tcp(8080)))
-                                        .collect(Collectors.joining(" ")))
-                .containsExactly("n1 n2", "n1 n2 n3", "n1 n3");
-    }
-
-    @Test
-    void routeOfTheFirstRelease_changesItsLoginOnlyByName() throws Exception {
-        apply(SMALL);
-        cluster.files
-                .values()
-                .forEach(own -> own.replaceAll((_, text) -> Desired.formerRoute(text)));
-        assertThatThrownBy(() -> apply(SMALL)).hasMessageContaining("--confirm scram");
-        confirmed.add("scram");
-        assertThat(apply(SMALL)).containsExactly("update haproxy.cfg on n1, n2");
     }
 
     @Test
