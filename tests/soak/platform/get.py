@@ -9,7 +9,8 @@ while not os.path.exists(stop):
     try:
         opener.open(url, timeout=20).read()
     except Exception as failure:
-        print("failed:", failure, time.strftime("at %T"), flush=True)
+        body = failure.read(200) if hasattr(failure, "read") else ""
+        print("failed:", failure, body, time.strftime("at %T"), flush=True)
     open(stop + ".running", "w").close()
     time.sleep(0.03)
 print("requests:", count)

@@ -19,6 +19,8 @@ async def hold(kind, port, beginning):
             while True:
                 await writer.drain()
                 await asyncio.sleep(5)
+                if writer.is_closing():
+                    raise ConnectionResetError
                 writer.write(b"x")
         except OSError:
             counts["ended by the server"] += 1

@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class Glusterd {
     private static final Path PID_FILE = Path.of("/run/glusterd.pid");
     private static final Object START_LOCK = new Object();
     private static final long POLL_MS = 50;
+    private static final long HANDSHAKE_MS = 1_000;
 
     /** The daemon exits within a second, unless its disk hangs. */
     private static final long STOP_LIMIT_MS = 30_000;
@@ -50,25 +52,31 @@ public final class Glusterd {
                 return false;
             }
             try (GlusterConnections incoming = GlusterConnections.incoming()) {
-                refusePeers(incoming);
-                if (hasSystemd()) {
-                    Program.SYSTEMCTL.run("start", "glusterd");
-                } else {
-                    Program.GLUSTERD.run("-p", PID_FILE.toString());
-                }
+                refuse(incoming, peers().values());
+                start();
             }
             return true;
         }
     }
 
+    private static void start() throws IOException, InterruptedException {
+        if (hasSystemd()) {
+            Program.SYSTEMCTL.run("start", "glusterd");
+        } else {
+            Program.GLUSTERD.run("-p", PID_FILE.toString());
+        }
+    }
+
     /**
      * The daemon listens for seconds before it answers. Every Gluster process of the other servers
-     * would meanwhile poll its TLS handshake, and occupy a processor.
+     * would meanwhile poll its TLS handshake, and occupy a processor. If the daemon stops during a
+     * handshake, the client leaves the error in OpenSSL's queue, and closes a connection to a
+     * healthy brick because of it.
      */
-    private static void refusePeers(GlusterConnections incoming) {
+    private static void refuse(GlusterConnections incoming, Collection<String> hosts) {
         try {
             Set<InetAddress> addresses = new HashSet<>();
-            for (String host : peers().values()) {
+            for (String host : hosts) {
                 addresses.addAll(List.of(InetAddress.getAllByName(host)));
             }
             addresses.removeIf(InetAddress::isLoopbackAddress);
@@ -118,9 +126,15 @@ public final class Glusterd {
                 throw new IOException(
                         "its glusterd has volumes of another pool; use a clean machine");
             }
-            ensureRunning();
-            String former = id();
-            stop();
+            String former;
+            try (GlusterConnections incoming = GlusterConnections.incoming()) {
+                refuse(incoming, peers.values());
+                if (!isRunning()) {
+                    start();
+                }
+                former = id();
+                stop();
+            }
             for (Map.Entry<String, String> each : peers.entrySet()) {
                 // State 3 is "Peer in Cluster".
                 write(
@@ -137,8 +151,13 @@ public final class Glusterd {
     /** Stops the daemon, and starts it again. */
     public static void restart() throws IOException, InterruptedException {
         synchronized (START_LOCK) {
-            stop();
-            ensureRunning();
+            try (GlusterConnections incoming = GlusterConnections.incoming()) {
+                refuse(incoming, peers().values());
+                // Handshakes that have begun can finish.
+                Thread.sleep(HANDSHAKE_MS);
+                stop();
+                start();
+            }
         }
     }
 
@@ -196,7 +215,7 @@ public final class Glusterd {
     }
 
     /** Returns the daemon's UUID, if it has ever needed one. */
-    static Optional<String> storedId() throws IOException {
+    public static Optional<String> storedId() throws IOException {
         return value(STATE.resolve("glusterd.info"), "UUID");
     }
 

@@ -127,7 +127,9 @@ final class Supervisor {
         attempt(
                 "start glusterd",
                 () -> {
-                    if (!resting && Glusterd.ensureRunning()) {
+                    // On a new machine, the replacement starts it, after the firewall and TLS are
+                    // in place.
+                    if (!resting && Glusterd.storedId().isPresent() && Glusterd.ensureRunning()) {
                         LOG.info("{}: started glusterd", name);
                     }
                 });
