@@ -47,7 +47,7 @@ class DatabaseSessionsSoak {
                 timeout connect 5s
                 timeout client 1h
                 timeout server 1h
-                option pgsql-sessions
+                option pgsql-sessions secure
                 server primary main.promoted.aplomb:5432 ssl verify none
             """;
     private static final String URL = "postgresql://app:app@127.0.0.1/app";
