@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  */
 public final class FaultHistory {
     private final List<Phase> phases = new ArrayList<>();
+    private final List<Injection> lostVoters = new ArrayList<>();
 
     private record Phase(long fromMs, List<Injection> faults, ServingSets sets) {}
 
@@ -23,6 +24,14 @@ public final class FaultHistory {
     /** Records that a fault begins. */
     public synchronized void begin(Injection fault, long nowMs) {
         change(Stream.concat(phases.getLast().faults().stream(), Stream.of(fault)).toList(), nowMs);
+    }
+
+    /**
+     * Records that the machine of a fault is replaced in this trial. A repair starts it, but does
+     * not make it a voter again.
+     */
+    public synchronized void replace(Injection loss) {
+        lostVoters.add(loss);
     }
 
     /** Records that some faults have been repaired. */
@@ -48,7 +57,13 @@ public final class FaultHistory {
     }
 
     List<Period> withMajority() {
-        return periods(phase -> !phase.sets().majorities(phase.faults()).isEmpty());
+        return periods(
+                phase ->
+                        !phase.sets()
+                                .majorities(
+                                        Stream.concat(phase.faults().stream(), lostVoters.stream())
+                                                .toList())
+                                .isEmpty());
     }
 
     private synchronized List<Period> periods(Predicate<Phase> selected) {

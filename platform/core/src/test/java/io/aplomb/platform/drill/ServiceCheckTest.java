@@ -73,6 +73,18 @@ class ServiceCheckTest {
     }
 
     @Test
+    void replacedMachine_isNoVoterAfterItsRepair() {
+        history.begin(new Injection(Kind.POWER, "node2"), 2_000);
+        history.end(fault -> fault.machine().equals("node1"), 5_000);
+        history.end(_ -> true, 40_000);
+        assertThat(check(HELD, seconds(0, 70)).silentOutage(List.of())).isPresent();
+
+        history.replace(new Injection(Kind.POWER, "node1"));
+        assertThat(check(HELD, seconds(0, 70)).silentOutage(List.of())).isEmpty();
+        assertThat(check(HELD, seconds(0, 71)).silentOutage(List.of())).isPresent();
+    }
+
+    @Test
     void unavoidableOutage_needsAnAlarmWhileItLasts() {
         history.begin(new Injection(Kind.HANG_MOUNT, "node2"), 0);
         ServiceCheck check = check(HELD, seconds(10, 41));

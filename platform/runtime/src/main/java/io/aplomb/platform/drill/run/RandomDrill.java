@@ -164,7 +164,7 @@ public final class RandomDrill {
             return Optional.empty();
         }
         Round.Task task = round.task().get();
-        task.fault().ifPresent(watch::begin);
+        task.fault().ifPresent(watch::beginReplacement);
         administrator.prepare(task);
         FutureTask<Optional<String>> command = new FutureTask<>(() -> administrator.attempt(task));
         Thread.ofVirtual().start(command);

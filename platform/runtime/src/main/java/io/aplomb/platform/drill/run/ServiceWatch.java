@@ -40,6 +40,12 @@ final class ServiceWatch {
         history.begin(fault, SystemClock.nowMs());
     }
 
+    /** Records the loss of a machine with its disk. */
+    void beginReplacement(Injection loss) {
+        history.replace(loss);
+        begin(loss);
+    }
+
     /** Records that some faults have been repaired. */
     void end(Predicate<Injection> repaired) {
         history.end(repaired, SystemClock.nowMs());
