@@ -12,7 +12,6 @@ import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.report.ReportFiles;
-import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Instance;
@@ -125,10 +124,10 @@ public final class ReportService implements DaemonService {
             return;
         }
         try {
-            SystemAccount account = SystemAccount.controlling(directory.resolve(suffix));
-            for (Path file : account.list(directory)) {
-                if (file.toString().endsWith(suffix)) {
-                    files.put(prefix + file.getFileName(), () -> tail(account, file));
+            LogDirectory logs = new LogDirectory(directory);
+            for (String name : logs.names()) {
+                if (name.endsWith(suffix)) {
+                    files.put(prefix + name, () -> tail(logs, name));
                 }
             }
         } catch (IOException unreadable) {
@@ -141,8 +140,8 @@ public final class ReportService implements DaemonService {
     }
 
     /** A line that was cut is left out, because the rest of a secret would not be recognized. */
-    private static String tail(SystemAccount account, Path file) throws IOException {
-        try (FileChannel channel = account.open(file)) {
+    private static String tail(LogDirectory logs, String name) throws IOException {
+        try (FileChannel channel = logs.open(name)) {
             long start = Math.max(0, channel.size() - TAIL_BYTES);
             String text =
                     new String(
