@@ -87,7 +87,7 @@ public record ServiceOverview(
 
     /** The kinds of measured fault. */
     public enum FaultKind {
-        /** Most requests of an application get a status from 500, or no response. */
+        /** Many requests of an application get a status from 500, or no response. */
         REQUESTS,
         /** An application cannot log in to the primary. */
         CONNECTIONS,

@@ -156,7 +156,10 @@ record MachineChecks(Facts facts, Problems problems) {
     }
 
     private void checkAddress(ResourceStatus address) {
-        if (facts.nodesOf(address.id()).isEmpty() && !facts.isStandby()) {
+        boolean missing =
+                facts.nodesOf(address.id()).stream()
+                        .allMatch(node -> address.managed() && isExcludedAndSilent(node));
+        if (missing && !facts.isStandby()) {
             problems.add(Impact.OUTAGE, ProblemKind.ADDRESS_MISSING, address.id())
                     .explainsResource(address.id());
         } else if (address.nodes().size() > 1) {
@@ -167,6 +170,14 @@ record MachineChecks(Facts facts, Problems problems) {
                             String.join(", ", address.nodes()))
                     .explainsResource(address.id());
         }
+    }
+
+    /**
+     * Without its daemon, a machine with a faulty network keeps its addresses until daemon-timeout.
+     */
+    private boolean isExcludedAndSilent(String name) {
+        return facts.service().excluded().containsKey(name)
+                && facts.reachable().stream().noneMatch(machine -> machine.name().equals(name));
     }
 
     /** A backup router hears a master, which may be on a machine outside the snapshot. */

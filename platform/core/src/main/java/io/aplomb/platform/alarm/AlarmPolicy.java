@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * The leader's decision to raise and to end alarms. It counts rounds, so that a pause of the leader
  * confirms nothing. A new leader starts with a new instance, and with the replicated {@link
  * Alarms}. Not thread-safe.
+ *
+ * <p>Each condition is counted separately. An outage can also pass from one cause to the next, and
+ * outlast several leaders. A replicated count therefore includes every round with any sign of an
+ * outage, and raises the alarm of the cause that is present when it is complete.
  */
 public final class AlarmPolicy {
     /** The time between two rounds. */
@@ -37,6 +41,9 @@ public final class AlarmPolicy {
 
     /** These rounds span 15 s, which is longer than a failover. */
     private static final int RAISE_ROUNDS = 4;
+
+    /** An outage that follows the loss of the majority has begun long before its first round. */
+    private static final int RECOVERY_RAISE_ROUNDS = 2;
 
     private static final int END_ROUNDS = 3;
 
@@ -52,7 +59,8 @@ public final class AlarmPolicy {
     private final Map<Condition, Integer> presentRounds = new HashMap<>();
     private final Map<Condition, Integer> absentRounds = new HashMap<>();
     private int databaseRounds;
-    private boolean hasRun;
+    private long completedRounds;
+    private boolean recovers;
     private boolean followsOutage;
 
     private record Condition(Alarm.Kind kind, String subject) {
@@ -69,9 +77,7 @@ public final class AlarmPolicy {
     public record Decision(Alarms alarms, PlatformVerdict verdict) {
         /** Returns whether this site serves. One good round during an outage is not enough. */
         public boolean serves() {
-            return verdict.state() == ServiceState.SERVING
-                    && alarms.alarms().stream()
-                            .noneMatch(alarm -> alarm.isOpen() && alarm.kind().isOutage());
+            return verdict.state() == ServiceState.SERVING && !reportsOutage(alarms.alarms());
         }
     }
 
@@ -80,7 +86,15 @@ public final class AlarmPolicy {
      * down in the first round has then been down for long, and needs no confirmation.
      */
     public void majorityRegained() {
-        followsOutage = !hasRun;
+        followsOutage = completedRounds == 0;
+    }
+
+    /**
+     * Records that a node has just joined. In a leader's first rounds, it may have restored the
+     * majority.
+     */
+    public void nodeJoined() {
+        recovers = true;
     }
 
     /**
@@ -93,8 +107,9 @@ public final class AlarmPolicy {
             Alarms known, PlatformSnapshot snapshot, Optional<MeasuredFault> database) {
         ClusterOverview cluster = Objects.requireNonNull(snapshot.cluster());
         ServiceOverview service = Objects.requireNonNull(cluster.service());
-        List<MeasuredFault> faults = requestFaults(known, snapshot, service);
-        confirm(known, database).ifPresent(faults::add);
+        boolean overdue = known.outageRounds() + 1 >= neededOutageRounds(service);
+        List<MeasuredFault> faults = requestFaults(known, snapshot, service, overdue);
+        confirm(known, database, overdue).ifPresent(faults::add);
         PlatformVerdict verdict =
                 PlatformVerdict.of(
                         new PlatformSnapshot(
@@ -110,18 +125,48 @@ public final class AlarmPolicy {
                 (condition, rounds) -> present.containsKey(condition) ? rounds : rounds - 1);
         presentRounds.values().removeIf(rounds -> rounds == 0);
         present.forEach(this::count);
-        hasRun = true;
+        Optional<Condition> cause =
+                present.keySet().stream()
+                        .filter(condition -> condition.kind().isOutage())
+                        .findFirst();
+        if (overdue) {
+            cause.ifPresent(condition -> presentRounds.put(condition, RAISE_ROUNDS));
+        }
         followsOutage = false;
         List<PlatformProblem> all = new ArrayList<>(verdict.problems());
         verdict.problems().forEach(problem -> all.addAll(problem.related()));
         List<Alarm> alarms =
                 end(known.alarms(), conditions(all, service).keySet(), snapshot.atMs());
-        raise(alarms, present, snapshot.atMs());
-        return new Decision(new Alarms(alarms, faults), verdict);
+        raise(alarms, present, service, snapshot.atMs());
+        boolean suspect =
+                cause.isPresent()
+                        || database.isPresent()
+                        || requests.values().stream().anyMatch(RequestWatch::isSuspect);
+        int outageRounds = reportsOutage(alarms) ? 0 : outageRounds(known, suspect);
+        completedRounds++;
+        return new Decision(new Alarms(alarms, faults, outageRounds), verdict);
+    }
+
+    private int neededOutageRounds(ServiceOverview service) {
+        return recovers && completedRounds < RAISE_ROUNDS && service.maintainedMachine().isEmpty()
+                ? RECOVERY_RAISE_ROUNDS
+                : RAISE_ROUNDS;
+    }
+
+    /** A leader's first round cannot judge the requests, so it does not lower the count. */
+    private int outageRounds(Alarms known, boolean suspect) {
+        if (suspect) {
+            return Math.min(known.outageRounds() + 1, RAISE_ROUNDS);
+        }
+        return completedRounds == 0 ? known.outageRounds() : Math.max(0, known.outageRounds() - 1);
+    }
+
+    private static boolean reportsOutage(List<Alarm> alarms) {
+        return alarms.stream().anyMatch(alarm -> alarm.isOpen() && alarm.kind().isOutage());
     }
 
     private List<MeasuredFault> requestFaults(
-            Alarms known, PlatformSnapshot snapshot, ServiceOverview service) {
+            Alarms known, PlatformSnapshot snapshot, ServiceOverview service, boolean overdue) {
         // A maintenance page has status 503.
         List<ServedApplication> watched =
                 service.applications().stream()
@@ -132,17 +177,17 @@ public final class AlarmPolicy {
         for (ServedApplication application : watched) {
             MeasuredFault fault = new MeasuredFault(FaultKind.REQUESTS, application.name(), "");
             RequestWatch watch =
-                    requests.computeIfAbsent(
-                            application.name(),
-                            _ -> new RequestWatch(known.faults().contains(fault)));
-            if (watch.update(snapshot, application)) {
+                    requests.computeIfAbsent(application.name(), _ -> new RequestWatch());
+            if (watch.update(snapshot, application, known.faults().contains(fault))
+                    || (overdue && watch.isSuspect())) {
                 faults.add(fault);
             }
         }
         return faults;
     }
 
-    private Optional<MeasuredFault> confirm(Alarms known, Optional<MeasuredFault> measured) {
+    private Optional<MeasuredFault> confirm(
+            Alarms known, Optional<MeasuredFault> measured, boolean overdue) {
         databaseRounds = measured.isPresent() ? databaseRounds + 1 : 0;
         boolean continues =
                 known.databaseFault().isPresent()
@@ -152,7 +197,7 @@ public final class AlarmPolicy {
                                                 alarm.isOpen()
                                                         && alarm.kind()
                                                                 == Alarm.Kind.DATABASE_DOWN);
-        return continues || databaseRounds >= FAULT_ROUNDS ? measured : Optional.empty();
+        return continues || overdue || databaseRounds >= FAULT_ROUNDS ? measured : Optional.empty();
     }
 
     /** A measured fault has already lasted for some rounds when it appears in the verdict. */
@@ -244,8 +289,12 @@ public final class AlarmPolicy {
         return alarms;
     }
 
-    /** An application that fails while the database is down is reported by the database's alarm. */
-    private void raise(List<Alarm> alarms, Map<Condition, PlatformProblem> present, long nowMs) {
+    /** An application that fails while its database is down is reported by the database's alarm. */
+    private void raise(
+            List<Alarm> alarms,
+            Map<Condition, PlatformProblem> present,
+            ServiceOverview service,
+            long nowMs) {
         Condition database = new Condition(Alarm.Kind.DATABASE_DOWN, Database.SET);
         for (Condition due : present.keySet()) {
 
@@ -254,6 +303,7 @@ public final class AlarmPolicy {
             }
             boolean explained =
                     due.kind().compareTo(Alarm.Kind.APPLICATION_DOWN) >= 0
+                            && usesDatabase(service, due.subject())
                             && (present.containsKey(database) || isOpen(alarms, database));
             Condition cause = explained ? database : due;
             if (!isOpen(alarms, cause)) {
@@ -267,6 +317,23 @@ public final class AlarmPolicy {
                                 0));
             }
         }
+    }
+
+    /**
+     * Returns whether the subject of a condition is an application with a database, or one of its
+     * instances.
+     */
+    private static boolean usesDatabase(ServiceOverview service, String subject) {
+        return service.applications().stream()
+                .filter(application -> !application.database().isEmpty())
+                .anyMatch(
+                        application ->
+                                application.name().equals(subject)
+                                        || application.instances().stream()
+                                                .anyMatch(
+                                                        instance ->
+                                                                instance.resource()
+                                                                        .equals(subject)));
     }
 
     private static boolean isOpen(List<Alarm> alarms, Condition condition) {

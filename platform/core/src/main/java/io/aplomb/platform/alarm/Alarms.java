@@ -15,10 +15,11 @@ import java.util.Optional;
  *
  * @param alarms the open alarms and the latest ended ones, in the order in which they were raised
  * @param faults what the leader has measured, for the verdict of every machine
+ * @param outageRounds the rounds for which an outage without an alarm has lasted
  */
-public record Alarms(List<Alarm> alarms, List<MeasuredFault> faults) {
+public record Alarms(List<Alarm> alarms, List<MeasuredFault> faults, int outageRounds) {
     /** The state of a platform that has had no alarm. */
-    public static final Alarms NONE = new Alarms(List.of(), List.of());
+    public static final Alarms NONE = new Alarms(List.of(), List.of(), 0);
 
     private static final EnumMapping<Alarm.Kind, AlarmsProto.AlarmKind> KINDS =
             new EnumMapping<>(Alarm.Kind.class, AlarmsProto.AlarmKind.class);
@@ -60,7 +61,7 @@ public record Alarms(List<Alarm> alarms, List<MeasuredFault> faults) {
                             .setSubject(fault.subject())
                             .setDetail(fault.detail()));
         }
-        return out.build().toByteString();
+        return out.setOutageRounds(outageRounds).build().toByteString();
     }
 
     /**
@@ -79,7 +80,8 @@ public record Alarms(List<Alarm> alarms, List<MeasuredFault> faults) {
                     stored.getFaultsList().stream()
                             .filter(fault -> FAULTS.knows(fault.getKind()))
                             .map(Alarms::fault)
-                            .toList());
+                            .toList(),
+                    stored.getOutageRounds());
         } catch (InvalidProtocolBufferException damaged) {
             throw new IllegalArgumentException("not the alarms of a platform", damaged);
         }

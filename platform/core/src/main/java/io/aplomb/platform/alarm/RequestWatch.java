@@ -18,6 +18,9 @@ final class RequestWatch {
     /** Fewer failures may come from a single visitor of a broken page. */
     private static final int MIN_FAILURES = 5;
 
+    /** This many failures are a sign of an outage if no request succeeds. */
+    private static final int MIN_FAILURES_WITHOUT_SUCCESS = 3;
+
     /** Without any request for five minutes, earlier failures no longer count. */
     private static final int MAX_IDLE_ROUNDS = 60;
 
@@ -25,7 +28,7 @@ final class RequestWatch {
     private static final int MAX_GAP_ROUNDS = 6;
 
     private Map<String, Counts> previous = Map.of();
-    private boolean failing;
+    private boolean suspect;
     private int failingRounds;
     private int idleRounds;
     private long failures;
@@ -71,16 +74,22 @@ final class RequestWatch {
         }
     }
 
-    /** Starts from the judgment of the previous leader. */
-    RequestWatch(boolean failing) {
-        this.failing = failing;
+    /** Returns whether the last round showed signs of an outage. */
+    boolean isSuspect() {
+        return suspect;
     }
 
-    /** Takes the counters of a round, and returns whether most requests fail. */
-    boolean update(PlatformSnapshot snapshot, ServedApplication application) {
+    /**
+     * Takes the counters of a round, and returns whether most requests fail.
+     *
+     * @param wasFailing the committed judgment, which may be that of another leader
+     */
+    boolean update(PlatformSnapshot snapshot, ServedApplication application, boolean wasFailing) {
+        boolean failing = wasFailing;
         Map<String, Counts> current = counters(snapshot, application);
         long good = 0;
         long bad = 0;
+        long opened = 0;
         for (Map.Entry<String, Counts> entry : current.entrySet()) {
             Counts growth =
                     entry.getValue().since(previous.getOrDefault(entry.getKey(), entry.getValue()));
@@ -88,12 +97,12 @@ final class RequestWatch {
             if (growth.ended() >= 0) {
                 good += growth.successes();
                 bad += growth.failures();
-                waiting += growth.open();
+                opened += growth.open();
             }
         }
         previous = current;
 
-        waiting = Math.max(0, waiting);
+        waiting = Math.max(0, waiting + opened);
         // Clients with a fixed number of connections send nothing more while their requests hang.
         boolean hangs = good == 0 && waiting >= MIN_FAILURES;
         idleRounds = good + bad == 0 ? idleRounds + 1 : 0;
@@ -103,11 +112,16 @@ final class RequestWatch {
             failures += bad;
             failing |= failingRounds >= AlarmPolicy.FAULT_ROUNDS && failures >= MIN_FAILURES;
         } else if (good > 0 || idleRounds >= (failing ? MAX_IDLE_ROUNDS : MAX_GAP_ROUNDS)) {
-            waiting = 0;
+            // Requests may have begun to hang in the middle of this round.
+            waiting = Math.clamp(opened, 0, bad);
             failing = false;
             failingRounds = 0;
-            failures = 0;
+            failures = waiting;
         }
+        suspect =
+                good == 0
+                        ? bad + waiting > 0 && failures >= MIN_FAILURES_WITHOUT_SUCCESS
+                        : 2 * bad > good && bad >= MIN_FAILURES;
         return failing;
     }
 

@@ -108,6 +108,76 @@ class AlarmPolicyTest {
     }
 
     @Test
+    void outage_withANewLeaderInEachRound_isAlerted() {
+        platform.setServers("DOWN");
+        assertThat(run(15, () -> policy = new AlarmPolicy())).isEmpty();
+        assertThat(run(5, () -> policy = new AlarmPolicy())).containsExactly("application-down");
+    }
+
+    @Test
+    void outage_whoseCauseChanges_isAlerted() {
+        platform.hungBalancers.add("a");
+        assertThat(run(10, 0, 0)).isEmpty();
+        platform.hungBalancers.clear();
+        database = Optional.of(new MeasuredFault(FaultKind.WRITES, "database", "read-only"));
+        assertThat(run(10, 0, 0)).containsExactly("database-down");
+    }
+
+    @Test
+    void requestsThatFailIntermittently_areOneAlarm() {
+        assertThat(run(10, 30, 20)).isEmpty();
+        assertThat(run(5, 50, 0)).isEmpty();
+        assertThat(run(15, 30, 20)).containsExactly("application-down");
+        assertThat(run(600, 30, 20)).isEmpty();
+    }
+
+    @Test
+    void fewRequestsThatHang_raiseTheAlarm_butTwoSlowOnesDoNot() {
+        platform.waiting = 2;
+        assertThat(run(600, 0, 0)).isEmpty();
+        platform.waiting += 3;
+        assertThat(run(5, 40, 0)).isEmpty();
+        assertThat(run(20, 0, 0)).containsExactly("application-down");
+    }
+
+    @Test
+    void joinedNode_shortensTheWaitOfANewLeader() {
+        policy.nodeJoined();
+        platform.hungBalancers.add("a");
+        assertThat(run(5, 0, 0)).isEmpty();
+        assertThat(run(5, 0, 0)).containsExactly("entry-down");
+    }
+
+    @Test
+    void joinedNode_inAMaintenanceOrUnderAnOldLeader_shortensNothing() {
+        for (String maintained : List.of("b", "")) {
+            platform.maintained = maintained;
+            policy.nodeJoined();
+            platform.phase = DatabasePhase.ELECTING;
+            assertThat(run(15, 0, 0)).isEmpty();
+            platform.phase = DatabasePhase.SERVING;
+            assertThat(run(15, 0, 0)).isEmpty();
+            assertThat(stored).isEqualTo(Alarms.NONE);
+        }
+    }
+
+    @Test
+    void applicationWithoutADatabase_hasItsOwnAlarm() {
+        platform.databaseName = "";
+        platform.phase = DatabasePhase.ELECTING;
+        assertThat(run(20, 10, 0)).containsExactly("database-down");
+        assertThat(run(20, 0, 10)).containsExactly("application-down");
+    }
+
+    @Test
+    void addressOfASilentMachine_isAlertedOnlyIfThatIsExcluded() {
+        platform.silent.add("a");
+        assertThat(run(30, 0, 0)).isEmpty();
+        platform.excluded.put("a", "it loses packets");
+        assertThat(run(20, 0, 0)).containsExactly("entry-down");
+    }
+
+    @Test
     void failovers_raiseNothing() {
         for (int i = 0; i < 5; i++) {
             platform.lost.add("b");
@@ -161,9 +231,10 @@ class AlarmPolicyTest {
         var alarms =
                 new Alarms(
                         List.of(new Alarm(Alarm.Kind.APPLICATION_DOWN, "a", "b", 1, 2)),
-                        List.of(new MeasuredFault(FaultKind.WRITES, "c", "d")));
+                        List.of(new MeasuredFault(FaultKind.WRITES, "c", "d")),
+                        3);
         assertThat(HexFormat.of().formatHex(alarms.encode().toByteArray()))
-                .isEqualTo("0a0c08041201611a016220012802120808031201631a0164");
+                .isEqualTo("0a0c08041201611a016220012802120808031201631a01641803");
     }
 
     @Test

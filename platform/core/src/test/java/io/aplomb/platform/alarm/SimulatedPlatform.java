@@ -46,6 +46,7 @@ final class SimulatedPlatform {
     boolean released = true;
     boolean maintenancePage;
     String maintained = "";
+    String databaseName = "app";
     long freeBytes = 500;
     long nowMs = 1_000;
 
@@ -86,7 +87,7 @@ final class SimulatedPlatform {
                         "web",
                         released,
                         maintenancePage,
-                        "app",
+                        databaseName,
                         SERVERS.stream()
                                 .map(
                                         name ->

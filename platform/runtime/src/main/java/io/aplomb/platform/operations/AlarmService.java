@@ -16,7 +16,9 @@ import io.aplomb.cluster.node.ValueType;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.node.SetStore;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
@@ -37,7 +39,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +62,15 @@ public final class AlarmService implements DaemonService {
     /** A node that leads so soon after it has started or joined was needed for the majority. */
     private static final long JUST_JOINED_MS = 15_000;
 
+    /**
+     * A node that leads again within this time, as during a rotation of the keys, keeps its
+     * measurements.
+     */
+    private static final long MAX_GAP_MS = 20_000;
+
+    /** The first round follows the return of the majority within this time. */
+    private static final long QUORUM_POLL_MS = 1_000;
+
     private final Loop loop =
             new Loop("alarms", this::round, this::pauseMs)
                     .retryingAfter(Duration.ofMillis(AlarmPolicy.ROUND_MS))
@@ -67,10 +79,12 @@ public final class AlarmService implements DaemonService {
     private volatile @Nullable DaemonContext context;
     private volatile @Nullable Described described;
     private volatile long joinedMs;
+    private volatile long anyJoinedMs;
 
     // The following fields belong to the loop.
     private AlarmPolicy policy = new AlarmPolicy();
     private long roundStartMs;
+    private boolean lacksQuorum;
     private int databaseTurn;
 
     /** The overview of one state. An idle cluster keeps its state for many snapshots. */
@@ -125,19 +139,36 @@ public final class AlarmService implements DaemonService {
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         context = daemon;
         node.supervisePaths(new PlatformRequirements(node)::in);
-        AtomicBoolean online = new AtomicBoolean();
+        AtomicReference<Map<String, Long>> online = new AtomicReference<>(Map.of());
         var _ =
                 node.subscribeState(
                         state -> {
-                            boolean isUp = state.isUp(node.self());
-                            if (!online.getAndSet(isUp) || !isUp) {
+                            Map<String, Long> now = sessionNumbers(state);
+                            Map<String, Long> before = online.getAndSet(now);
+                            Long own = now.get(node.self());
+                            if (own == null || !own.equals(before.get(node.self()))) {
                                 joinedMs = SystemClock.nowMs();
+                            }
+                            if (!before.entrySet().containsAll(now.entrySet())) {
+                                anyJoinedMs = SystemClock.nowMs();
                             }
                             if (leads(node, state)) {
                                 loop.start();
                                 loop.resume();
                             }
                         });
+    }
+
+    /**
+     * Returns the session number of each online node. After a power failure of all machines, only
+     * that shows a node's return.
+     */
+    private static Map<String, Long> sessionNumbers(ClusterState state) {
+        return state.sessions().entrySet().stream()
+                .filter(session -> state.isUp(session.getKey()))
+                .collect(
+                        Collectors.toMap(
+                                Map.Entry::getKey, session -> session.getValue().number()));
     }
 
     private static boolean leads(ClusterNode node, ClusterState state) {
@@ -153,10 +184,11 @@ public final class AlarmService implements DaemonService {
 
     private long pauseMs() {
         if (leader().isEmpty()) {
-            policy = new AlarmPolicy();
             return Loop.UNTIL_WOKEN;
         }
-        return Math.max(1, roundStartMs + AlarmPolicy.ROUND_MS - SystemClock.nowMs());
+        return Math.max(
+                lacksQuorum ? QUORUM_POLL_MS : 1,
+                roundStartMs + AlarmPolicy.ROUND_MS - SystemClock.nowMs());
     }
 
     private void round() throws IOException, InterruptedException {
@@ -165,6 +197,13 @@ public final class AlarmService implements DaemonService {
         if (node == null
                 || (roundStartMs != 0
                         && SystemClock.nowMs() - roundStartMs < AlarmPolicy.ROUND_MS)) {
+            return;
+        }
+        lacksQuorum = !node.view().hasQuorum();
+        if (lacksQuorum || SystemClock.nowMs() - roundStartMs > MAX_GAP_MS) {
+            policy = new AlarmPolicy();
+        }
+        if (lacksQuorum) {
             return;
         }
         roundStartMs = SystemClock.nowMs();
@@ -179,10 +218,13 @@ public final class AlarmService implements DaemonService {
         if (roundStartMs - joinedMs < JUST_JOINED_MS) {
             policy.majorityRegained();
         }
+        if (roundStartMs - anyJoinedMs < JUST_JOINED_MS) {
+            policy.nodeJoined();
+        }
         Alarms known = read(node.state());
         AlarmPolicy.Decision decision =
                 policy.next(
-                        known, snapshot, checkDatabase(daemon, snapshot, cluster.service(), known));
+                        known, snapshot, checkDatabase(node, snapshot, cluster.service(), known));
         if (decision.serves()) {
             heartbeat.sendIfDue(
                     node.state().cib(),
@@ -196,10 +238,9 @@ public final class AlarmService implements DaemonService {
 
     /** Checks the applications' databases in turn, and stays with one that fails. */
     private Optional<MeasuredFault> checkDatabase(
-            DaemonContext daemon,
-            PlatformSnapshot snapshot,
-            ServiceOverview service,
-            Alarms known) {
+            ClusterNode node, PlatformSnapshot snapshot, ServiceOverview service, Alarms known)
+            throws InterruptedException {
+        DaemonContext daemon = Objects.requireNonNull(context);
         DatabaseStatus set = Health.database(snapshot).orElse(null);
         List<String> names =
                 service.applications().stream()
@@ -218,6 +259,11 @@ public final class AlarmService implements DaemonService {
             return Optional.of(
                     new MeasuredFault(FaultKind.CONNECTIONS, set.name(), "it has no primary"));
         }
+        if (snapshot.machines().stream()
+                .anyMatch(
+                        machine -> machine.name().equals(set.primary()) && !machine.reachable())) {
+            return probe(node, set).or(known::databaseFault);
+        }
         String name = names.get(Math.floorMod(databaseTurn, names.size()));
         Callable<Optional<MeasuredFault>> check =
                 () ->
@@ -232,6 +278,18 @@ public final class AlarmService implements DaemonService {
             databaseTurn++;
         }
         return fault;
+    }
+
+    private static Optional<MeasuredFault> probe(ClusterNode node, DatabaseStatus set)
+            throws InterruptedException {
+        ClusterState state = node.state();
+        Optional<String> host =
+                state.membership().find(set.primary()).map(member -> member.addresses().getFirst());
+        if (host.isEmpty() || !SetStore.names(state).contains(set.name())) {
+            return Optional.empty();
+        }
+        Settings settings = new SetStore(node, set.name()).set().settings();
+        return new PrimaryProbe(set.name(), settings.engine(), host.get(), settings.port()).check();
     }
 
     /** The creation of a value has no events, so an empty one comes first. */
