@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -40,6 +41,17 @@ public record Volume(
     /** Returns the bricks of a node. */
     public List<Brick> bricksOn(String node) {
         return definition.bricks().stream().filter(each -> node(each).equals(node)).toList();
+    }
+
+    /**
+     * Returns whether a glusterd has the volume, or can fetch it as one of its servers. That of a
+     * reinstalled machine cannot.
+     *
+     * @param serverId its UUID, if it has one
+     * @param storedVersion the version of its definition of the volume, or 0
+     */
+    public boolean isKnownTo(Optional<String> serverId, long storedVersion) {
+        return storedVersion > 0 || serverId.filter(servers::containsKey).isPresent();
     }
 
     /** Returns the last report of a brick. */

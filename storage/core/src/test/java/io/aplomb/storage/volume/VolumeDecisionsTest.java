@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -395,5 +396,13 @@ class VolumeDecisionsTest {
                         Safety.hasUnsafeRebalance(
                                 "glusterfs %s\nRepository revision".formatted(version)))
                 .isEqualTo(unsafe);
+    }
+
+    @Test
+    void glusterdOfAReinstalledMachine_doesNotKnowTheVolume_untilItHasTheFormerIdentity() {
+        assertThat(HEALTHY.isKnownTo(Optional.empty(), 0)).isFalse();
+        assertThat(HEALTHY.isKnownTo(Optional.of("9"), 0)).isFalse();
+        assertThat(HEALTHY.isKnownTo(Optional.of("1"), 0)).isTrue();
+        assertThat(HEALTHY.isKnownTo(Optional.empty(), 3)).isTrue();
     }
 }

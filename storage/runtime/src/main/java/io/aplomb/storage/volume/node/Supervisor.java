@@ -4,6 +4,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.Gluster;
+import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.gluster.Glusterd;
 import io.aplomb.storage.gluster.LocalBrick;
 import io.aplomb.storage.gluster.SelfHealDaemon;
@@ -38,6 +39,7 @@ final class Supervisor {
     private final String name;
     private final Supplier<Optional<ClusterNode>> nodes;
     private final ServerClient peers;
+    private final GlusterTls tls;
     private final Loop loop;
 
     /** Runs the monitors, because the other loop can wait for a brick or a disk that hangs. */
@@ -53,8 +55,13 @@ final class Supervisor {
     private BrickWatch healDaemonWatch = new BrickWatch(SystemClock.nowMs());
     private final Map<String, String> failures = new HashMap<>();
 
-    private Supervisor(String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
+    private Supervisor(
+            String name,
+            Supplier<Optional<ClusterNode>> nodes,
+            ServerClient peers,
+            GlusterTls tls) {
         this.name = name;
+        this.tls = tls;
         this.nodes = nodes;
         this.peers = peers;
         this.loop = new Loop("volume-" + name, this::round, () -> INTERVAL_MS).onPlatformThread();
@@ -62,8 +69,11 @@ final class Supervisor {
     }
 
     static Supervisor start(
-            String name, Supplier<Optional<ClusterNode>> nodes, ServerClient peers) {
-        Supervisor supervisor = new Supervisor(name, nodes, peers);
+            String name,
+            Supplier<Optional<ClusterNode>> nodes,
+            ServerClient peers,
+            GlusterTls tls) {
+        Supervisor supervisor = new Supervisor(name, nodes, peers, tls);
         supervisor.loop.start();
         supervisor.monitoring.start();
         return supervisor;
@@ -124,15 +134,9 @@ final class Supervisor {
         String self = store.node().self();
         Set<String> restingNodes = new VolumeResources(store.node().state()).restingNodes();
         boolean resting = restingNodes.contains(self);
-        attempt(
-                "start glusterd",
-                () -> {
-                    // On a new machine, the replacement starts it, after the firewall and TLS are
-                    // in place.
-                    if (!resting && Glusterd.storedId().isPresent() && Glusterd.ensureRunning()) {
-                        LOG.info("{}: started glusterd", name);
-                    }
-                });
+        if (!resting) {
+            attempt("start glusterd", () -> startGlusterd(volume));
+        }
         attempt("read the definition", () -> followDefinition(store, volume));
         if (!volume.definition().started()) {
             watches.clear();
@@ -164,6 +168,23 @@ final class Supervisor {
             attempt("restart the self-heal daemon", () -> watchHealDaemon(volume, restingNodes));
         } else {
             healDaemonWatch = new BrickWatch(SystemClock.nowMs());
+        }
+    }
+
+    /**
+     * Starts glusterd, unless this machine has yet to take the place of a lost server. Clients keep
+     * connecting to that server's address. If a glusterd without TLS answers, each failed handshake
+     * leaves an error in OpenSSL's queue, for which the client then closes its connection to a
+     * healthy brick.
+     */
+    private void startGlusterd(Volume volume) throws IOException, InterruptedException {
+        if (volume.isKnownTo(Glusterd.storedId(), Glusterd.version(name))) {
+            if (Glusterd.ensureRunning()) {
+                LOG.info("{}: started glusterd", name);
+            }
+        } else if (volume.hasManagementTls() && !GlusterTls.isEnabled()) {
+            // The operating system may have started one.
+            tls.enable();
         }
     }
 

@@ -136,7 +136,7 @@ public final class Volumes implements AutoCloseable {
             lost.start();
             if (volume.nodes().contains(store.node().self())) {
                 supervisors.computeIfAbsent(
-                        volume.name(), name -> Supervisor.start(name, nodes, peers));
+                        volume.name(), name -> Supervisor.start(name, nodes, peers, tls));
             }
         }
     }
