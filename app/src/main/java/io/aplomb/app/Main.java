@@ -46,6 +46,11 @@ public final class Main {
     private static final Set<String> UNFILTERED =
             Set.of("top", "crm_mon", ConfigurationCommand.NAME);
 
+    /**
+     * The commands that read or copy releases, and so produce garbage in proportion to their size.
+     */
+    private static final Set<String> COPYING = Set.of("plan", "apply", "machine", "rebuild");
+
     private Main() {}
 
     /** Runs the command given by the arguments and exits with its exit code. */
@@ -60,7 +65,8 @@ public final class Main {
         } else {
             ProcessName.apply();
         }
-        if (arguments.length > 0 && SERVICES.contains(arguments[0])) {
+        if (arguments.length > 0
+                && (SERVICES.contains(arguments[0]) || COPYING.contains(arguments[0]))) {
             HeapLimiter.start();
         }
         int command = CommandLineProgram.commandIndex(arguments);

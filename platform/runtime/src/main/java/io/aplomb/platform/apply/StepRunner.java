@@ -62,7 +62,7 @@ record StepRunner(
             case Step.CreateAccount it -> cluster.machine(it.machine()).createAccount(it.account());
             case Step.Upload it ->
                     cluster.machine(it.machine())
-                            .upload(source.archive(it.artifact()), it.artifact().digest());
+                            .upload(source.archive(it.artifact()), it.artifact(), progress);
             case Step.Adopt it ->
                     cluster.local().record(journal -> journal.with(it.operation(), true));
             case Step.InstallCertificate it ->

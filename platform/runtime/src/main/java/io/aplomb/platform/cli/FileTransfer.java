@@ -162,7 +162,8 @@ record FileTransfer(
         Invocation line = invocation;
         if (bundle.isPresent()) {
             err.printf("Sending the files to %s.%n", ssh.machine());
-            send(ssh, directory + "/bundle", bundle.get()::writeBundle);
+            new BundleTransfer(ssh, BundleTransfer.CACHE, text -> err.println("  " + text))
+                    .send(bundle.get()::writeBundle, directory + "/bundle");
             line = line.with(PlatformSpec.BUNDLE + "=" + directory + "/bundle");
         }
         List<String> tokens = new ArrayList<>(line.tokens());
@@ -177,7 +178,7 @@ record FileTransfer(
         return tokens;
     }
 
-    private static void send(Ssh ssh, String copy, Ssh.Input contents)
+    static void send(Ssh ssh, String copy, Ssh.Input contents)
             throws IOException, InterruptedException {
         ssh.output(Ssh.script("cat >\"$1\"", List.of(copy)), contents);
     }
@@ -203,7 +204,7 @@ record FileTransfer(
         err.printf("Moved %s from %s to this computer.%n", file.path(), ssh.machine());
     }
 
-    private static String lastLine(Ssh ssh, String script, List<String> arguments)
+    static String lastLine(Ssh ssh, String script, List<String> arguments)
             throws IOException, InterruptedException {
         return ssh.output(Ssh.script(script, arguments), Ssh.Input.NONE)
                 .lines()

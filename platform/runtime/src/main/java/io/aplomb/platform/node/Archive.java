@@ -1,7 +1,6 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.host.account.SystemAccount;
-import io.aplomb.host.file.AtomicFile;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.model.Account;
 import java.io.DataInputStream;
@@ -67,6 +66,26 @@ public final class Archive {
         DigestOutputStream out = digesting();
         archive.writeTo(out);
         return text(out);
+    }
+
+    /** Returns the size of an archive, for which it is produced once. */
+    public static long sizeBytes(Content archive) throws IOException {
+        var counter =
+                new OutputStream() {
+                    long count;
+
+                    @Override
+                    public void write(int single) {
+                        count++;
+                    }
+
+                    @Override
+                    public void write(byte[] bytes, int from, int length) {
+                        count += length;
+                    }
+                };
+        archive.writeTo(counter);
+        return counter.count;
     }
 
     static String digestOfArchive(Path archive) throws IOException {
@@ -135,8 +154,8 @@ public final class Archive {
     }
 
     /**
-     * Extracts an archive into an empty, private directory, and flushes it to disk. The files stay
-     * root's. Only the reader's group can then enter the directory.
+     * Extracts an archive into an empty, private directory, without flushing it to disk. The files
+     * stay root's. Only the reader's group can then enter the directory.
      */
     public static void extract(InputStream archive, Path directory) throws IOException {
         DataInputStream in = new DataInputStream(archive);
@@ -160,9 +179,6 @@ public final class Archive {
             Files.setAttribute(directory, "unix:gid", reader.gid());
             permit(directory, "rwxr-x---");
         }
-        for (Path each : directories) {
-            AtomicFile.syncDirectory(each);
-        }
     }
 
     private static void extractFile(DataInputStream in, Path path, String permissions)
@@ -171,7 +187,6 @@ public final class Archive {
                 FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             copy(in, Channels.newOutputStream(file), in.readLong());
             permit(path, permissions);
-            file.force(true);
         }
     }
 

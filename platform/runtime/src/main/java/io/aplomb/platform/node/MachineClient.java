@@ -9,6 +9,7 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.platform.alarm.Alarm;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.drill.Report;
@@ -17,17 +18,15 @@ import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.network.NetworkClient;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.JournalCodec;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -51,6 +50,12 @@ public record MachineClient(Transport transport, String machine) {
     static final Operation<String[], String[]> SIGNS =
             new Operation<>("platform.signs", String[].class, String[].class);
     static final Operation<Chunk, Empty> APPEND = Operation.of("platform.append", Chunk.class);
+    static final Operation<UploadStart, Bytes> BEGIN_UPLOAD =
+            new Operation<>("platform.begin-upload", UploadStart.class, Bytes.class);
+    static final Operation<BaseRange, Empty> APPEND_RANGE =
+            Operation.of("platform.append-range", BaseRange.class);
+    static final Operation<UploadEnd, Boolean> END_UPLOAD =
+            new Operation<>("platform.end-upload", UploadEnd.class, Boolean.class);
     static final Operation<String, Empty> UNPACK = Operation.of("platform.unpack", String.class);
     static final Operation<String[], Empty> PRUNE = Operation.of("platform.prune", String[].class);
     static final Operation<NewAccount, Empty> ACCOUNT =
@@ -83,9 +88,6 @@ public record MachineClient(Transport transport, String machine) {
     static final Operation<DrillClearing, Empty> DRILL_CLEAR =
             Operation.of("platform.drill-clear", DrillClearing.class);
 
-    /** Small enough for the daemon's heap, which holds several copies of a request. */
-    private static final int CHUNK_BYTES = 1 << 20;
-
     /** Serializes the changes of the journal by steps that run at the same time. */
     private static final Object JOURNAL_LOCK = new Object();
 
@@ -113,6 +115,12 @@ public record MachineClient(Transport transport, String machine) {
     }
 
     record Chunk(String digest, long offset, Bytes content) {}
+
+    record UploadStart(String digest, String series, long sizeBytes) {}
+
+    record BaseRange(String digest, String series, long offset, long lengthBytes) {}
+
+    record UploadEnd(String digest, String series, Bytes index) {}
 
     record NewAccount(String name, int id) {}
 
@@ -193,32 +201,9 @@ public record MachineClient(Transport transport, String machine) {
     }
 
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
-    public void upload(Archive.Content archive, String digest) throws IOException {
-        try (OutputStream out = new BufferedOutputStream(new Chunks(digest), CHUNK_BYTES)) {
-            archive.writeTo(out);
-        }
-        transport.run(machine, UNPACK, digest);
-    }
-
-    private final class Chunks extends OutputStream {
-        private final String digest;
-        private long offset;
-
-        Chunks(String digest) {
-            this.digest = digest;
-        }
-
-        @Override
-        public void write(int single) throws IOException {
-            write(new byte[] {(byte) single}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
-            Bytes content = Bytes.of(Arrays.copyOfRange(bytes, from, from + length));
-            transport.run(machine, APPEND, new Chunk(digest, offset, content));
-            offset += length;
-        }
+    public void upload(Archive.Content archive, Artifact artifact, Consumer<String> progress)
+            throws IOException {
+        new Upload(this, artifact).run(archive, progress);
     }
 
     /** Removes the copies other than those with the digests. */

@@ -29,12 +29,6 @@ public final class PlatformService implements DaemonService {
                 .on(
                         MachineClient.SIGNS,
                         signs -> LocalSystem.present(List.of(signs)).toArray(String[]::new))
-                .onVoid(
-                        MachineClient.APPEND,
-                        chunk ->
-                                releases.append(
-                                        chunk.digest(), chunk.offset(), chunk.content().toArray()))
-                .onVoid(MachineClient.UNPACK, releases::unpack)
                 .onVoid(MachineClient.PRUNE, kept -> releases.prune(Set.copyOf(List.of(kept))))
                 .onVoid(
                         MachineClient.ACCOUNT,
@@ -48,6 +42,7 @@ public final class PlatformService implements DaemonService {
                 .on(MachineClient.CHECK_ADDRESS, PlatformService::checkAddress)
                 .on(MachineClient.CONNECTIONS, TcpSockets::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);
+        releases.addUploadHandlers(operations);
         addDrillHandlers(operations, journal);
     }
 

@@ -1,14 +1,19 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.base.Bytes;
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Build;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -18,16 +23,34 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The directory in which a machine keeps the copies of applications, by digest. Thread-safe. */
+/**
+ * The directory in which a machine keeps the copies of applications, by digest. Thread-safe.
+ *
+ * <p>A <em>series</em> is the successive versions of one local path. Its last large archive stays
+ * as the base of the next {@link Delta}, in the file {@code DIGEST.SERIES}, with its index in
+ * {@code DIGEST.SERIES.index}.
+ */
 final class Releases {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
 
     private static final int DELETE_LIMIT_S = 120;
+
+    /** The name of a release, of a base or of an index. The group is the digest. */
+    private static final Pattern COMPLETE =
+            Pattern.compile("(%1$s)(?:\\.%1$s(?:\\.index)?)?".formatted(DIGEST));
+
+    /** The space that a copy leaves for the logs and the cluster's state. */
+    private static final long RESERVED_BYTES = 128 << 20;
+
+    /** Each flush waits for the disk, so for more files the whole file system is flushed once. */
+    private static final int MAX_SINGLE_FLUSHES = 2_000;
 
     private final Path root;
 
@@ -40,6 +63,85 @@ final class Releases {
             throw new IOException("'%s' is not a digest".formatted(digest));
         }
         return root.resolve(digest + suffix);
+    }
+
+    /** Adds the requests of an {@link Upload}. */
+    void addUploadHandlers(Operations operations) {
+        operations
+                .on(MachineClient.BEGIN_UPLOAD, this::begin)
+                .onVoid(
+                        MachineClient.APPEND,
+                        chunk -> append(chunk.digest(), chunk.offset(), chunk.content().toArray()))
+                .onVoid(MachineClient.APPEND_RANGE, this::appendRange)
+                .on(MachineClient.END_UPLOAD, this::end)
+                .onVoid(MachineClient.UNPACK, this::unpack);
+    }
+
+    /** Begins an archive if there is room for it and its files, and returns the base's index. */
+    private synchronized Bytes begin(MachineClient.UploadStart upload) throws IOException {
+        append(upload.digest(), 0, new byte[0]);
+        long freeBytes = root.toFile().getUsableSpace();
+        long neededBytes = 2 * upload.sizeBytes() + RESERVED_BYTES;
+        if (freeBytes < neededBytes) {
+            throw new IOException(
+                    "%s has %s free, and %s are needed"
+                            .formatted(root, Amounts.size(freeBytes), Amounts.size(neededBytes)));
+        }
+        Optional<Path> index = base(upload.series()).map(Releases::index).filter(Files::exists);
+        return index.isEmpty() ? Bytes.EMPTY : Bytes.of(Files.readAllBytes(index.get()));
+    }
+
+    private Optional<Path> base(String series) throws IOException {
+        if (!DIGEST.matcher(series).matches()) {
+            throw new IOException("'%s' is not a series".formatted(series));
+        }
+        try (Stream<Path> files = Files.list(root)) {
+            return files.filter(file -> file.toString().endsWith("." + series)).findFirst();
+        }
+    }
+
+    private static Path index(Path base) {
+        return Path.of(base + ".index");
+    }
+
+    /**
+     * Adds a part of the base. If a power failure has shortened the base, {@link #end} finds out.
+     */
+    private synchronized void appendRange(MachineClient.BaseRange range) throws IOException {
+        Path base =
+                base(range.series())
+                        .orElseThrow(() -> new IOException("the earlier copy has been removed"));
+        try (FileChannel in = FileChannel.open(base);
+                RandomAccessFile out =
+                        new RandomAccessFile(path(range.digest(), ".archive").toFile(), "rw")) {
+            long start = out.length();
+            in.transferTo(range.offset(), range.lengthBytes(), out.getChannel().position(start));
+            out.setLength(start + range.lengthBytes());
+        }
+    }
+
+    /**
+     * Like {@link #unpack}, but keeps the archive as the base. Returns false if its digest is
+     * wrong.
+     */
+    private synchronized boolean end(MachineClient.UploadEnd upload)
+            throws IOException, InterruptedException {
+        Path archive = path(upload.digest(), ".archive");
+        try {
+            Optional<Path> former = base(upload.series());
+            if (former.isPresent()) {
+                delete(index(former.get()));
+                delete(former.get());
+            }
+            if (!extract(upload.digest())) {
+                return false;
+            }
+            Path base = Files.move(archive, path(upload.digest(), "." + upload.series()));
+            AtomicFile.write(index(base), upload.index().toArray(), AtomicFile.Mode.PRIVATE);
+            return true;
+        } finally {
+            delete(archive);
+        }
     }
 
     /** Adds bytes to an archive. The offset 0 begins it again. */
@@ -56,25 +158,52 @@ final class Releases {
     }
 
     /** Verifies a complete archive, and turns it into the directory of its digest. */
-    synchronized void unpack(String digest) throws IOException {
-        Path archive = path(digest, ".archive");
-        Path partial = path(digest, ".partial");
+    private synchronized void unpack(String digest) throws IOException, InterruptedException {
         try {
-            if (!Archive.digestOfArchive(archive).equals(digest)) {
+            if (!extract(digest)) {
                 throw new IOException("the files have changed while they were being copied");
             }
-            delete(partial);
-            Files.createDirectory(
-                    partial,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
-            try (InputStream in = new BufferedInputStream(Files.newInputStream(archive))) {
-                Archive.extract(in, partial);
-            }
-            delete(path(digest, ""));
-            AtomicFile.rename(partial, path(digest, ""));
         } finally {
-            delete(archive);
+            delete(path(digest, ".archive"));
+        }
+    }
+
+    /** Extracts an archive, or returns false if its digest is wrong. */
+    private boolean extract(String digest) throws IOException, InterruptedException {
+        Path archive = path(digest, ".archive");
+        Path partial = path(digest, ".partial");
+        if (!Archive.digestOfArchive(archive).equals(digest)) {
+            return false;
+        }
+        delete(partial);
+        Files.createDirectory(
+                partial,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(archive))) {
+            Archive.extract(in, partial);
+        }
+        flush(partial);
+        delete(path(digest, ""));
+        AtomicFile.rename(partial, path(digest, ""));
+        return true;
+    }
+
+    private static void flush(Path tree) throws IOException, InterruptedException {
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(tree)) {
+            files =
+                    all.filter(file -> !Files.isSymbolicLink(file))
+                            .limit(MAX_SINGLE_FLUSHES + 1)
+                            .toList();
+        }
+        if (files.size() > MAX_SINGLE_FLUSHES) {
+            SystemPrograms.run("sync", "-f", tree.toString());
+            return;
+        }
+        for (Path file : files) {
+            try (FileChannel channel = FileChannel.open(file)) {
+                channel.force(true);
+            }
         }
     }
 
@@ -111,7 +240,9 @@ final class Releases {
         }
         for (Path each : all) {
             String name = root.relativize(each).toString();
-            if (DIGEST.matcher(name).lookingAt() && (!kept.contains(name) || isPublic(each))) {
+            Matcher complete = COMPLETE.matcher(name);
+            boolean wanted = complete.matches() && kept.contains(complete.group(1));
+            if (DIGEST.matcher(name).lookingAt() && (!wanted || isPublic(each))) {
                 // Under its digest, a release is complete or absent.
                 Path doomed = each.resolveSibling(name + ".removed");
                 delete(doomed);

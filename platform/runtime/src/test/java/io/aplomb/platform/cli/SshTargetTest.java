@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -273,5 +275,30 @@ class SshTargetTest {
                 .startsWith("192.0.2.12 ")
                 .endsWith(" aplomb app maintenance web on --content=" + COPIES + "/4-page\n");
         assertThat(directory.resolve("copy-4-page")).hasContent("<p>Soon");
+    }
+
+    @Test
+    void largeBundle_isSentAsItsChanges_orWholeIfTheBaseIsDamaged() throws Exception {
+        program("ssh", "while [ \"$1\" != -- ]; do shift; done; tee \"$0.input\" | sh -c \"$3\"");
+        program("id", "echo 0");
+        byte[] bundle = new byte[3 << 20];
+        new Random(1).nextBytes(bundle);
+        assertThat(sentBytes(bundle)).isGreaterThan(bundle.length);
+
+        bundle[1 << 20]++;
+        assertThat(sentBytes(bundle)).isLessThan(300_000);
+
+        Files.write(directory.resolve("cache/base"), new byte[bundle.length]);
+        assertThat(sentBytes(bundle)).isGreaterThan(bundle.length);
+        assertThat(sentBytes(bundle)).isLessThan(3_000);
+    }
+
+    private long sentBytes(byte[] bundle) throws Exception {
+        Path copy = directory.resolve("bundle");
+        new BundleTransfer(new Ssh("n1", "n1", environment()), directory + "/cache", _ -> {})
+                .send(out -> out.write(bundle), copy.toString());
+        assertThat(Arrays.mismatch(Files.readAllBytes(copy), bundle)).isEqualTo(-1);
+        Files.delete(copy);
+        return Files.size(directory.resolve("ssh.input"));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Poll;
 import io.aplomb.platform.compile.Artifact;
@@ -39,6 +40,7 @@ class ReleasesTest {
     private Path root;
     private Releases releases;
     private MachineClient client;
+    private long sentChars;
 
     @BeforeEach
     void createApplication() throws IOException {
@@ -51,18 +53,14 @@ class ReleasesTest {
         Files.write(source.resolve("lib/large"), large);
         root = directory.resolve("srv/releases");
         releases = new Releases(root);
+        Operations operations = new Operations();
+        releases.addUploadHandlers(operations);
         client =
                 new MachineClient(
-                        new Operations()
-                                .onVoid(MachineClient.UNPACK, releases::unpack)
-                                .onVoid(
-                                        MachineClient.APPEND,
-                                        chunk ->
-                                                releases.append(
-                                                        chunk.digest(),
-                                                        chunk.offset(),
-                                                        chunk.content().toArray()))
-                                .local(),
+                        (_, call) -> {
+                            sentChars += call.json().length();
+                            return operations.handle(call);
+                        },
                         "n1");
     }
 
@@ -75,7 +73,61 @@ class ReleasesTest {
     }
 
     private void upload(Path path, String digest) throws IOException {
-        client.upload(Archive.of(tree(path), READER), digest);
+        client.upload(
+                Archive.of(tree(path), READER),
+                new Artifact("app", READER, digest, "app", true),
+                _ -> {});
+    }
+
+    /**
+     * Uploads 4 MiB of constant data between two texts, compares the copy, and returns its digest.
+     */
+    private String uploadLarge(String text) throws IOException {
+        byte[] large = new byte[4 << 20];
+        new Random(2).nextBytes(large);
+        Files.write(source.resolve("lib/large"), large);
+        Files.writeString(source.resolve("first"), text);
+        Files.writeString(source.resolve("run"), text);
+        String digest = digest(source);
+        sentChars = 0;
+        upload(source, digest);
+        assertThat(digest(root.resolve(digest).resolve("app"))).isEqualTo(digest);
+        return digest;
+    }
+
+    @Test
+    void upload_ofAChangedRelease_sendsTheChanges_andKeepsOneBase() throws IOException {
+        String first = uploadLarge("one");
+        assertThat(sentChars).isGreaterThan(4 << 20);
+        releases.prune(Set.of(first));
+
+        uploadLarge("a longer text");
+
+        assertThat(sentChars).isLessThan(400_000);
+        assertThat(digest(root.resolve(first).resolve("app"))).isEqualTo(first);
+        assertThat(root.toFile().list()).hasSize(4);
+        releases.prune(Set.of(first));
+        assertThat(root.toFile().list()).containsExactly(first);
+    }
+
+    @Test
+    void upload_withADamagedBase_sendsEverything() throws IOException {
+        uploadLarge("one");
+        Path base = FileTrees.children(root).get(1);
+        assertThat(mode(base)).isEqualTo("rw-------");
+        Files.write(base, new byte[1 << 20]);
+
+        uploadLarge("two");
+
+        assertThat(sentChars).isGreaterThan(4 << 20);
+    }
+
+    @Test
+    void upload_largerThanTheDisk_isRefusedAtItsStart() {
+        var start = new MachineClient.UploadStart("0".repeat(16), "1".repeat(16), 1L << 60);
+
+        assertThatThrownBy(() -> client.transport().call("n1", MachineClient.BEGIN_UPLOAD, start))
+                .hasMessageContainingAll(root.toString(), "are needed");
     }
 
     private static String mode(Path path) throws IOException {

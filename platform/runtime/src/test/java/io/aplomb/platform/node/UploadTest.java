@@ -7,8 +7,11 @@ import io.aplomb.daemon.platform.NodeClient;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.Artifact;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +30,7 @@ class UploadTest {
     @Test
     void upload_of100Megabytes_opensOneConnection() throws IOException {
         Set<Thread> connections = ConcurrentHashMap.newKeySet(); // each has a thread of its own
+        List<String> lines = new ArrayList<>();
         AtomicLong receivedBytes = new AtomicLong();
         Operations machine =
                 new Operations()
@@ -52,10 +56,12 @@ class UploadTest {
                                     out.write(new byte[MEBIBYTE]);
                                 }
                             },
-                            "digest");
+                            new Artifact("app", "root", "digest", "app", true),
+                            lines::add);
         }
 
         assertThat(receivedBytes).hasValue(100L * MEBIBYTE);
         assertThat(connections).hasSize(1);
+        assertThat(lines.getFirst()).startsWith("n2: ").contains("earlier version");
     }
 }
