@@ -1,11 +1,14 @@
 package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.RetainedLog;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -104,9 +107,10 @@ final class Probe implements AutoCloseable {
      * which is not a hang.
      */
     static void purge(Instance instance) {
-        long allowedBytes = instance.environment().settings().number(Option.MAX_RETAINED_LOG) * MIB;
+
         try (Session session = instance.connect(Duration.ofSeconds(1))) {
             List<Session.Row> logs = session.rows("SHOW BINARY LOGS");
+            long allowedBytes = allowedMib(instance, session, logs) * MIB;
             long bytes = 0;
             for (int i = logs.size() - 1; i > 0; i--) {
                 bytes += logs.get(i).number("File_size");
@@ -119,6 +123,24 @@ final class Probe implements AutoCloseable {
         } catch (IOException failed) {
             LOG.debug("cannot remove old binary logs: {}", failed.getMessage());
         }
+    }
+
+    private static long allowedMib(Instance instance, Session session, List<Session.Row> logs)
+            throws IOException {
+        ReplicaSet set = instance.environment().set();
+        long usualMib = set.settings().number(Option.MAX_RETAINED_LOG);
+        if (set.isGalera()
+                || !set.primary().equals(instance.environment().node())
+                || RetainedLog.catchingUp(set).isEmpty()) {
+            return usualMib;
+        }
+        long retainedBytes = 0;
+        for (Session.Row log : logs) {
+            retainedBytes += log.number("File_size");
+        }
+        Path directory = Path.of(session.text("@@log_bin_basename")).resolveSibling(".");
+        return RetainedLog.duringCopyMib(
+                usualMib, retainedBytes / MIB, directory.toFile().getUsableSpace() / MIB);
     }
 
     @Override

@@ -40,6 +40,7 @@ final class Worker {
     private static final long RESTING_MS = 1_000;
 
     private static final long SETTLING_MS = 10_000;
+    private static final long LOG_ADJUSTMENT_MS = 2_000;
 
     private static final Duration DEFECT_PAUSE = Duration.ofSeconds(1);
 
@@ -86,6 +87,8 @@ final class Worker {
 
     /** Whether an earlier commit of this node may still take effect. */
     private boolean uncertain = true;
+
+    private long logAdjustedMs = SystemClock.nowMs();
 
     /** The thread and the term of the step on the server that is running. Guarded by this. */
     private @Nullable Thread busyThread;
@@ -183,7 +186,11 @@ final class Worker {
             restoreAccess(set, observed);
             updateLogin(set, observed);
             boolean stalled = stalledAtStep == steps.get();
-            return perform(planner.next(set, observed, stalled, SystemClock.nowMs()), set);
+            Step step = planner.next(set, observed, stalled, SystemClock.nowMs());
+            if (step instanceof Step.Wait && isSteady(observed)) {
+                adjustRetainedLog(set);
+            }
+            return perform(step, set);
         } catch (IOException | RefusedException failed) {
             LOG.debug("{}: cannot commit: {}", store.set().name(), failed.getMessage());
             uncertain = true;
@@ -260,6 +267,20 @@ final class Worker {
             } catch (IOException failed) {
                 LOG.debug(
                         "{}: cannot admit the other servers: {}", set.name(), failed.getMessage());
+            }
+        }
+    }
+
+    /** Adjusts the limit only while the set is serving, so that no election waits for the query. */
+    private void adjustRetainedLog(ReplicaSet set) {
+        if (set.phase() instanceof Phase.Serving
+                && SystemClock.nowMs() - logAdjustedMs >= LOG_ADJUSTMENT_MS) {
+            logAdjustedMs = SystemClock.nowMs();
+            try {
+                server.adjustRetainedLog();
+            } catch (IOException failed) {
+                LOG.debug(
+                        "{}: cannot adjust the retained log: {}", set.name(), failed.getMessage());
             }
         }
     }

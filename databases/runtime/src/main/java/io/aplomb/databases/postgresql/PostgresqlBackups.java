@@ -110,7 +110,7 @@ public final class PostgresqlBackups implements BackupEngine {
 
     /**
      * Returns a backup that is made with pg_basebackup. The WAL is added at the end of the copy,
-     * and a temporary slot keeps it until then.
+     * and a temporary slot keeps it until then, within the {@link SlotLimit}.
      */
     @Override
     public Dump dump(Path work) throws IOException {
@@ -123,7 +123,8 @@ public final class PostgresqlBackups implements BackupEngine {
         Session holder = connect();
         try {
             holder.execute(
-                    "SELECT pg_create_physical_replication_slot('backup_copy_' || pg_backend_pid(), true, true)");
+                    "SELECT pg_create_physical_replication_slot('%s' || pg_backend_pid(), true, true)"
+                            .formatted(SlotLimit.BACKUP_PREFIX));
         } catch (IOException failed) {
             holder.close();
             throw failed;

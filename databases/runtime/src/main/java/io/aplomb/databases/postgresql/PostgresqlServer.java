@@ -455,6 +455,11 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public void adjustRetainedLog() throws IOException {
+        new SlotLimit(environment, instance).adjust();
+    }
+
+    @Override
     public void checkParameters(Map<String, String> values)
             throws IOException, InterruptedException {
         new ParameterState(environment, instance).check(values);

@@ -207,6 +207,9 @@ public interface DatabaseServer extends AutoCloseable {
     /** Releases what the server keeps for members that have been removed. */
     default void forgetServers() throws IOException {}
 
+    /** Adapts the {@link RetainedLog} to the copies that are being made. */
+    default void adjustRetainedLog() throws IOException {}
+
     /** Fails unless the server accepts some parameters. It changes nothing, and is thread-safe. */
     default void checkParameters(Map<String, String> values)
             throws IOException, InterruptedException {}

@@ -42,6 +42,7 @@ final class MariadbSettingsTest {
             """;
 
     private final List<TestNode> nodes = new ArrayList<>();
+    private final AtomicReference<ReplicaSet> set = new AtomicReference<>();
 
     @BeforeEach
     void createSet(@TempDir Path directory) throws Exception {
@@ -63,7 +64,7 @@ final class MariadbSettingsTest {
                                                 Member.Request.NONE))
                         .toList();
         ReplicaSet created = ReplicaSet.create(settings, "n1", members);
-        AtomicReference<ReplicaSet> set = new AtomicReference<>(created);
+        set.set(created);
         for (Member each : members) {
             nodes.add(new TestNode(each.node(), set, directory));
         }
@@ -105,5 +106,49 @@ final class MariadbSettingsTest {
         try (Session session = target.administrator()) {
             assertThat(session.holds("@@max_statement_time = 0")).isTrue();
         }
+        former.kill();
+        checkPurge(target);
+    }
+
+    /**
+     * The primary keeps more log than the limit for a joining replica, but not for an absent one.
+     */
+    private void checkPurge(TestNode primary) throws Exception {
+        Settings small = set.get().settings().with(Option.MAX_RETAINED_LOG, "1");
+        Instance instance = new Instance(primary, Installation.find(primary));
+        primary.server().setQuorum(Quorum.NONE);
+        try (Session session = primary.administrator()) {
+            session.execute("SET sql_log_bin = 1");
+            session.execute("FLUSH BINARY LOGS");
+            session.execute("CREATE DATABASE filler");
+            session.execute("CREATE TABLE filler.t AS SELECT REPEAT('x', 2000000) AS text");
+            session.execute("FLUSH BINARY LOGS");
+            String first = BinaryLogs.names(session).getFirst();
+
+            setReplica(small, Member.State.JOINING);
+            Probe.purge(instance);
+            assertThat(BinaryLogs.names(session)).contains(first);
+
+            setReplica(small, Member.State.OFFLINE);
+            Polling.await(
+                    "the purge",
+                    () -> {
+                        Probe.purge(instance);
+                        return !BinaryLogs.names(session).contains(first);
+                    },
+                    () -> first);
+        }
+    }
+
+    private void setReplica(Settings settings, Member.State state) {
+        Member replica =
+                new Member(
+                        "n1",
+                        Member.Tags.DEFAULT,
+                        new Member.Status(state, 1, 2, ""),
+                        Member.Request.NONE);
+        set.set(
+                ReplicaSet.create(settings, "n2", List.of(replica, set.get().member("n2")))
+                        .withIdentity(set.get().identity()));
     }
 }

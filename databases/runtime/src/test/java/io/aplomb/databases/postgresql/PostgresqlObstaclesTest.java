@@ -16,6 +16,7 @@ import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.HandOverCheck;
+import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -54,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class PostgresqlObstaclesTest {
     private static final int SIGSTOP = 19;
 
-    private record Node(DatabaseServer server, Instance instance) {
+    private record Node(DatabaseServer server, Instance instance, LoopbackNode environment) {
         String query(String sql) throws IOException {
             try (Session session = instance.connect(Session.MONITOR, Polling.LIMIT)) {
                 return session.text(sql);
@@ -99,7 +100,8 @@ final class PostgresqlObstaclesTest {
             nodes.add(
                     new Node(
                             PostgresqlServer.open(node),
-                            new Instance(node, Installation.find(node))));
+                            new Instance(node, Installation.find(node)),
+                            node));
         }
         primary = nodes.getFirst();
         replica = nodes.getLast();
@@ -148,6 +150,65 @@ final class PostgresqlObstaclesTest {
                 archive.retain(first, Map.of());
             }
         }
+    }
+
+    @Test
+    void backupAndJoiningReplica_keepMoreLogThanTheLimit_butAnAbsentReplicaDoesNot()
+            throws Exception {
+        ReplicaSet original = set;
+        Settings small = set.settings().with(Option.MAX_RETAINED_LOG, "16");
+        replica.server().stop();
+        set = set.with(small);
+        primary.instance().install(false);
+        String slots = "SELECT count(restart_lsn) FROM pg_replication_slots WHERE slot_name ~ '%s'";
+
+        try (BackupEngine.Dump _ =
+                PostgresqlBackups.open(primary.environment()).dump(primary.data())) {
+            writeSegments(2);
+            adjustLimit("<> '16MB'");
+            writeSegments(2);
+            primary.query("CHECKPOINT");
+            assertThat(primary.query(slots.formatted("backup_copy"))).isEqualTo("1");
+        }
+        adjustLimit("= '16MB'");
+
+        Member joining =
+                new Member(
+                        "n2",
+                        Member.Tags.DEFAULT,
+                        new Member.Status(Member.State.JOINING, 1, 1, ""),
+                        Member.Request.CLONE);
+        set = ReplicaSet.create(small, "n1", List.of(set.member("n1"), joining));
+        adjustLimit("<> '16MB'");
+        primary.query("CHECKPOINT");
+        assertThat(primary.query(slots.formatted("aplomb_n2"))).isEqualTo("1");
+
+        set = original.with(small);
+        adjustLimit("= '16MB'");
+        primary.query("CHECKPOINT");
+        assertThat(primary.query(slots.formatted("aplomb_n2"))).isEqualTo("0");
+
+        set = original;
+        primary.instance().install(false);
+        follow(Member.Request.NONE);
+    }
+
+    private void writeSegments(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            primary.query("SELECT pg_logical_emit_message(false, 'a', 'b'), pg_switch_wal()");
+        }
+    }
+
+    private void adjustLimit(String expected) throws Exception {
+        Polling.await(
+                "the limit",
+                () -> {
+                    primary.server().adjustRetainedLog();
+                    return primary.query(
+                                    "SELECT current_setting('max_slot_wal_keep_size') " + expected)
+                            .equals("t");
+                },
+                () -> expected);
     }
 
     @Test

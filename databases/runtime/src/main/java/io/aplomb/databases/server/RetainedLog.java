@@ -1,0 +1,35 @@
+package io.aplomb.databases.server;
+
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.ReplicaSet;
+import java.util.List;
+
+/**
+ * The amount of log that a server keeps. {@link Option#MAX_RETAINED_LOG} is meant for readers that
+ * are absent. A backup or a clone needs all log since its start, so the disk is its limit.
+ * Thread-safe.
+ */
+public final class RetainedLog {
+    private RetainedLog() {}
+
+    /** Returns the replicas that are being cloned or are catching up, and report no problem. */
+    public static List<String> catchingUp(ReplicaSet set) {
+        return set.replicas().stream()
+                .filter(
+                        member ->
+                                member.state() == Member.State.JOINING
+                                        || member.state() == Member.State.LAGGING)
+                .filter(member -> member.status().problem().isEmpty())
+                .map(Member::node)
+                .toList();
+    }
+
+    /**
+     * Returns the limit during a copy: half of the space that the log could take, but at least the
+     * usual limit. It is a multiple of that, so that it seldom changes.
+     */
+    public static long duringCopyMib(long usualMib, long retainedMib, long freeMib) {
+        return Math.max(1, (retainedMib + freeMib) / 2 / Math.max(1, usualMib)) * usualMib;
+    }
+}
