@@ -191,13 +191,8 @@ final class Follower {
      */
     private void awaitStreaming() throws IOException, InterruptedException {
         Poll poll = new Poll(WAIT_LIMIT);
-        String replayed = "";
         while (!isStreaming()) {
-            String now = instance.session().text("SELECT pg_last_wal_replay_lsn()");
-            if (!now.equals(replayed)) {
-                replayed = now;
-                poll = new Poll(WAIT_LIMIT);
-            }
+            poll.progress(instance.session().text("SELECT pg_last_wal_replay_lsn()"));
             poll.pauseOrFail("replication does not start; see " + environment.processes().log());
         }
     }

@@ -70,6 +70,8 @@ public final class PostgresqlBackups implements BackupEngine {
 
     private static final Path USUAL_SOCKETS = Path.of("/run/postgresql");
     private static final int MAX_PORT = 65_535;
+
+    /** The time for which a replica that is behind may replay no heartbeat. */
     private static final Duration REPLAY_LIMIT = Duration.ofMinutes(5);
 
     private final Environment environment;
@@ -165,6 +167,7 @@ public final class PostgresqlBackups implements BackupEngine {
             }
             Poll poll = new Poll(REPLAY_LIMIT);
             while (!session.holds(replayed)) {
+                poll.progress(session.text("SELECT at_ms FROM aplomb.heartbeat"));
                 poll.pauseOrFail("the replica has not caught up with the primary");
             }
             var _ = session.rowsWithin(Duration.ofHours(1), "CHECKPOINT");

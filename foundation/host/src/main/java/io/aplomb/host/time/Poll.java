@@ -20,6 +20,8 @@ public final class Poll {
     private final Duration limit;
     private final long minPauseMs;
     private final long maxPauseMs;
+    private long progressNs = startNs;
+    private String lastPosition = "";
 
     /**
      * Starts a wait that may last for the limit. The pauses grow from 4 to 200 ms, because most
@@ -86,9 +88,17 @@ public final class Poll {
         return Duration.ofNanos(System.nanoTime() - startNs);
     }
 
+    /** Takes the position of the awaited work. If it has changed, the limit counts from now. */
+    public void progress(String position) {
+        if (!position.equals(lastPosition)) {
+            lastPosition = position;
+            progressNs = System.nanoTime();
+        }
+    }
+
     /** Pauses, or returns false if the deadline has passed. */
     public boolean pause() throws InterruptedException {
-        if (elapsed().compareTo(limit) >= 0) {
+        if (Duration.ofNanos(System.nanoTime() - progressNs).compareTo(limit) >= 0) {
             return false;
         }
         Thread.sleep(Math.clamp(elapsed().toMillis() / PAUSE_DIVISOR, minPauseMs, maxPauseMs));

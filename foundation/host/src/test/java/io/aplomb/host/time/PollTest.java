@@ -30,4 +30,16 @@ class PollTest {
                 .hasMessage("no leader");
         assertThat(attempts).hasValue(1);
     }
+
+    @Test
+    void progress_renewsTheLimit_onlyIfThePositionChanges() throws InterruptedException {
+        Poll poll = new Poll(Duration.ofSeconds(1));
+        poll.progress("0/1");
+        assertThat(poll.until(() -> false)).isFalse();
+
+        poll.progress("0/1");
+        assertThat(poll.pause()).isFalse();
+        poll.progress("0/2");
+        assertThat(poll.pause()).isTrue();
+    }
 }
