@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessRunner;
@@ -365,8 +366,8 @@ public final class Restic implements AutoCloseable {
                                 long bytes = status.get("bytes_done").getAsLong();
                                 return "%s at %s/s"
                                         .formatted(
-                                                ScratchDirectory.size(bytes),
-                                                ScratchDirectory.size(
+                                                Amounts.size(bytes),
+                                                Amounts.size(
                                                         bytes
                                                                 / Math.max(
                                                                         1,

@@ -1,5 +1,6 @@
 package io.aplomb.storage.restic;
 
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.Processes;
@@ -11,7 +12,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,29 +82,31 @@ public record ScratchDirectory(Path path) implements AutoCloseable {
 
     /** Returns the message of {@link #requireSpace}, or nothing if there is room. */
     public static Optional<String> shortage(Path path, long bytes) {
-        Path existing = path;
-        while (!Files.exists(existing)) {
-            existing = Objects.requireNonNull(existing.getParent());
-        }
-        File disk = existing.toFile();
-        long neededBytes =
-                bytes
-                        + Math.min(
-                                MAX_RESERVED_BYTES, (long) (disk.getTotalSpace() * RESERVED_SHARE));
+        File disk = nearestExisting(path);
+        long neededBytes = bytes + reservedBytes(disk);
         if (disk.getUsableSpace() >= neededBytes) {
             return Optional.empty();
         }
         return Optional.of(
                 "%s has %s free, and %s are needed"
-                        .formatted(existing, size(disk.getUsableSpace()), size(neededBytes)));
+                        .formatted(
+                                disk,
+                                Amounts.size(disk.getUsableSpace()),
+                                Amounts.size(neededBytes)));
     }
 
-    /** Returns a size as users read it. */
-    public static String size(long bytes) {
-        double mib = bytes / (double) (1 << 20);
-        return mib < 1024
-                ? String.format(Locale.ROOT, "%.1f MiB", mib)
-                : String.format(Locale.ROOT, "%.1f GiB", mib / 1024);
+    /** Returns a path, or its nearest parent that exists. */
+    static File nearestExisting(Path path) {
+        Path existing = path;
+        while (!Files.exists(existing)) {
+            existing = Objects.requireNonNull(existing.getParent());
+        }
+        return existing.toFile();
+    }
+
+    /** Returns the space that stays free on a file system. */
+    static long reservedBytes(File disk) {
+        return Math.min(MAX_RESERVED_BYTES, (long) (disk.getTotalSpace() * RESERVED_SHARE));
     }
 
     /** Removes the directory. The removal also takes place if the thread has been interrupted. */

@@ -2,6 +2,7 @@ package io.aplomb.storage.backup.cli;
 
 import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.base.TextTable;
+import io.aplomb.base.text.Amounts;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.storage.backup.Backup;
@@ -11,7 +12,6 @@ import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.TaskStatus;
-import io.aplomb.storage.restic.ScratchDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ final class ReportCommands {
                                 job.settings().source().label(),
                                 each.snapshot(),
                                 JobReport.time(each.startedAtMs()),
-                                ScratchDirectory.size(each.sizeBytes()),
+                                Amounts.size(each.sizeBytes()),
                                 each.isVerified()
                                         ? "verified " + JobReport.time(trial.verifiedAtMs())
                                         : failure));

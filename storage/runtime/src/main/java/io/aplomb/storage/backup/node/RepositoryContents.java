@@ -1,12 +1,12 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.base.text.Amounts;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.CatalogCodec;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RestorePoint;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.restic.Restic;
-import io.aplomb.storage.restic.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
                             .formatted(
                                     point.job().name(),
                                     backup.snapshot(),
-                                    ScratchDirectory.size(backup.sizeBytes()),
+                                    Amounts.size(backup.sizeBytes()),
                                     needed.size()));
             restic.copy(needed, directory);
         }

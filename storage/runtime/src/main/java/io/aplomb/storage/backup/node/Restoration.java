@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.SystemPrograms;
@@ -14,6 +15,7 @@ import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.FileRestore;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.ScratchDirectory;
+import io.aplomb.storage.restic.SpaceGuard;
 import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +78,7 @@ record Restoration(RunContext context) {
         context.task().step("reading backup " + backup.snapshot());
         context.restic().readAll(backup.snapshot());
         return "%s, read but not extracted; a restore needs that much space, or restic 0.15 or later, which keeps files sparse"
-                .formatted(ScratchDirectory.size(backup.sizeBytes()));
+                .formatted(Amounts.size(backup.sizeBytes()));
     }
 
     private static Path privateDirectory(ScratchDirectory scratch, String name) throws IOException {
@@ -209,7 +211,12 @@ record Restoration(RunContext context) {
         ScratchDirectory.requireSpace(
                 target, backup.sizeBytes() - context.restic().savedBytes(supplement));
         beginExtraction(backup, target, SystemAccount.current());
-        context.restic().extract(backup.snapshot(), supplement, target);
+        SpaceGuard.run(
+                target,
+                () -> {
+                    context.restic().extract(backup.snapshot(), supplement, target);
+                    return "";
+                });
         try (Stream<Path> files = Files.walk(target)) {
             return "%d file(s), %s"
                     .formatted(
@@ -218,7 +225,7 @@ record Restoration(RunContext context) {
                                                     Files.isRegularFile(
                                                             each, LinkOption.NOFOLLOW_LINKS))
                                     .count(),
-                            ScratchDirectory.size(backup.sizeBytes()));
+                            Amounts.size(backup.sizeBytes()));
         }
     }
 
@@ -321,17 +328,24 @@ record Restoration(RunContext context) {
         ScratchDirectory.requireSpace(data, backup.sizeBytes());
         createDataDirectory(engine.account(), data);
         beginExtraction(backup, data, engine.account());
-        context.restic().feed(base, engine.unpack(data));
+        BackupEngine.Replay replay =
+                new BackupEngine.Replay(logs, chain.position(), recovery.targetMs());
+        return SpaceGuard.run(
+                data,
+                () -> {
+                    context.restic().feed(base, engine.unpack(data));
+                    return replay(engine, work, data, replay);
+                });
+    }
+
+    private String replay(BackupEngine engine, Path work, Path data, BackupEngine.Replay replay)
+            throws IOException, InterruptedException {
         long startNs = System.nanoTime();
         context.task()
                 .step(
                         "recovering in a temporary server",
                         () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s");
-        BackupEngine.Recovered recovered =
-                engine.recover(
-                        work,
-                        data,
-                        new BackupEngine.Replay(logs, chain.position(), recovery.targetMs()));
+        BackupEngine.Recovered recovered = engine.recover(work, data, replay);
         return "%d database(s), with writes until %s"
                 .formatted(recovered.databases(), JobReport.time(recovered.lastWriteMs()));
     }
@@ -413,9 +427,7 @@ record Restoration(RunContext context) {
                                 }
                             });
             return "%s of %s"
-                    .formatted(
-                            ScratchDirectory.size(Math.min(bytes, totalBytes)),
-                            ScratchDirectory.size(totalBytes));
+                    .formatted(Amounts.size(Math.min(bytes, totalBytes)), Amounts.size(totalBytes));
         } catch (IOException | UncheckedIOException _) {
             return "";
         }
