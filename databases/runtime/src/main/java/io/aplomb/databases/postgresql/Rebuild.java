@@ -182,7 +182,8 @@ final class Rebuild {
         account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
         Path copy = installation.sibling("aplomb-clone");
         removeCopy(copy, layout);
-        try (CopyProgress _ = CopyProgress.watch(copy, environment::progress)) {
+        try (CopyProgress _ =
+                CopyProgress.watch("cloning", copy, primaryBytes(), environment::progress)) {
             fetch(copy, layout);
             if (diverged) {
                 saveData();
@@ -197,6 +198,16 @@ final class Rebuild {
         }
         run("mv", "-T", copy.toString(), installation.data().toString());
         startAttached();
+    }
+
+    /** Returns the size of the primary's default tablespace, or 0 if it is unknown. */
+    private long primaryBytes() {
+        try (Session primary = Session.remote(upstream)) {
+            return Long.parseLong(primary.text("SELECT pg_tablespace_size('pg_default')"));
+        } catch (IOException unknown) {
+            LOG.debug("cannot measure the primary: {}", unknown.getMessage());
+            return 0;
+        }
     }
 
     private void removeCopy(Path copy, CloneLayout layout)

@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 /** A thread that reports the size and the growth of a directory into which data is cloned. */
 public final class CopyProgress implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
-    private static final double MIB = 1 << 20;
 
     private final Loop loop;
 
@@ -31,6 +30,14 @@ public final class CopyProgress implements AutoCloseable {
 
     /** Starts to report other work that fills a directory. */
     public static CopyProgress watch(String work, Path directory, Consumer<String> progress) {
+        return watch(work, directory, 0, progress);
+    }
+
+    /**
+     * Starts to report the time left too, from an estimate of the final size; 0 if there is none.
+     */
+    public static CopyProgress watch(
+            String work, Path directory, long totalBytes, Consumer<String> progress) {
         progress.accept(work);
         long startMs = SystemClock.nowMs();
         Loop.Task report =
@@ -39,17 +46,16 @@ public final class CopyProgress implements AutoCloseable {
                                 .ifPresent(
                                         bytes ->
                                                 progress.accept(
-                                                        describe(work, bytes / MIB, startMs)));
+                                                        describe(
+                                                                work, bytes, totalBytes, startMs)));
         Loop loop =
                 new Loop("db-clone-progress", report, INTERVAL::toMillis).startingAfter(INTERVAL);
         loop.start();
         return new CopyProgress(loop);
     }
 
-    private static String describe(String work, double sizeMib, long startMs) {
-        double seconds = (SystemClock.nowMs() - startMs) / 1e3;
-        return String.format(
-                Locale.ROOT, "%s: %.0f MiB at %.1f MiB/s", work, sizeMib, sizeMib / seconds);
+    private static String describe(String work, long bytes, long totalBytes, long startMs) {
+        return work + ": " + Amounts.progress(bytes, totalBytes, SystemClock.nowMs() - startMs);
     }
 
     private static OptionalLong size(Path directory) {

@@ -356,29 +356,29 @@ public final class Restic implements AutoCloseable {
         }
     }
 
-    /** Returns the amount and the rate of the data that is being stored; empty if unknown. */
+    /** Returns the progress of the data that is being stored; empty if unknown. */
     public String progress() {
+        return progress(0);
+    }
+
+    /** Like {@link #progress()}, with an estimate of the total, which restic lacks for a dump. */
+    public String progress(long estimatedBytes) {
         try {
             return lastMessage(tail("output"), "status")
                     .filter(status -> status.has("bytes_done") && status.has("seconds_elapsed"))
-                    .map(
-                            status -> {
-                                long bytes = status.get("bytes_done").getAsLong();
-                                return "%s at %s/s"
-                                        .formatted(
-                                                Amounts.size(bytes),
-                                                Amounts.size(
-                                                        bytes
-                                                                / Math.max(
-                                                                        1,
-                                                                        status.get(
-                                                                                        "seconds_elapsed")
-                                                                                .getAsLong())));
-                            })
+                    .map(status -> describe(status, estimatedBytes))
                     .orElse("");
         } catch (IOException _) {
             return "";
         }
+    }
+
+    private static String describe(JsonObject status, long estimatedBytes) {
+        long totalBytes = status.has("total_bytes") ? status.get("total_bytes").getAsLong() : 0;
+        return Amounts.progress(
+                status.get("bytes_done").getAsLong(),
+                totalBytes > 0 ? totalBytes : estimatedBytes,
+                TimeUnit.SECONDS.toMillis(status.get("seconds_elapsed").getAsLong()));
     }
 
     /** Returns the text of a snapshot that {@link #storeText} has written. */

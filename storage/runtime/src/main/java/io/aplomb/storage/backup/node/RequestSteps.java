@@ -103,7 +103,10 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         }
         Job job = context.job();
         long startedAtMs = System.currentTimeMillis();
-        task.step("storing " + job.settings().source().label(), context.restic()::progress);
+        long lastBytes = job.lastVerified().map(Backup::sizeBytes).orElse(0L);
+        task.step(
+                "storing " + job.settings().source().label(),
+                () -> context.restic().progress(lastBytes));
         List<String> definition = definition(job);
         Copy copy = store(context, job, Snapshot.baseTags(job, context.destination(), definition));
         Restic.Stored stored = copy.stored();

@@ -5,6 +5,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.rpc.Json;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
@@ -407,17 +408,19 @@ record Restoration(RunContext context) {
     }
 
     private void beginExtraction(Backup backup, Path target, SystemAccount owner) {
+        long startMs = SystemClock.nowMs();
         context.task()
                 .step(
                         "extracting backup " + backup.snapshot(),
-                        () -> measure(target, owner, backup.sizeBytes()));
+                        () -> measure(target, owner, backup.sizeBytes(), startMs));
     }
 
     /**
      * Returns the progress of a restore into the directory, as text. The free space would also show
      * the writes of others, so the files are measured.
      */
-    private static String measure(Path directory, SystemAccount owner, long totalBytes) {
+    private static String measure(
+            Path directory, SystemAccount owner, long totalBytes, long startMs) {
         try {
             long bytes =
                     owner.call(
@@ -426,8 +429,7 @@ record Restoration(RunContext context) {
                                     return files.mapToLong(each -> each.toFile().length()).sum();
                                 }
                             });
-            return "%s of %s"
-                    .formatted(Amounts.size(Math.min(bytes, totalBytes)), Amounts.size(totalBytes));
+            return Amounts.progress(bytes, totalBytes, SystemClock.nowMs() - startMs);
         } catch (IOException | UncheckedIOException _) {
             return "";
         }
