@@ -102,6 +102,7 @@ final class Rebuild {
 
     /** Copies the data, with the files behind its links, which the server will go on using. */
     private void copyData(Path saved) throws IOException, InterruptedException {
+        CloneChecks.requireRoom(account, List.of(installation.data()), "");
         run("cp", "-a", installation.data().toString(), saved.toString());
         for (LinkedDirectory each : LinkedDirectory.of(installation, installation.data())) {
             each.copyInto(saved);
