@@ -149,7 +149,7 @@ public record DataOperations(Platform platform) {
             Operation.ScheduleJob schedule =
                     new Operation.ScheduleJob(
                             job.name(),
-                            backups.every(),
+                            job.name().equals(FILES_JOB) ? backups.filesEvery() : backups.every(),
                             backups.keep(),
                             backups.bandwidthKib(),
                             isState ? source : "",

@@ -94,10 +94,12 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 && value.has("credentials")) {
             yaml.error(value.at("credentials"), "a directory needs no credentials", "remove them");
         }
+        String every = value.text("every").orElse("1d");
         return new Backups(
                 location,
                 value.text("credentials"),
-                value.text("every").orElse("1d"),
+                every,
+                value.text("files-every").orElse(every),
                 value.count("keep", 7),
                 value.count("bandwidth", 0));
     }

@@ -430,6 +430,9 @@ final class Grammar {
                             WORD,
                             "An account that owns the whole directory. Default: each application has its own directory in it."));
 
+    private static final Text BACKUP_INTERVAL =
+            new Text("[1-9][0-9]{0,3}[mhd]", "an interval, such as 30m, 6h or 1d");
+
     private static final Section BACKUPS =
             new Section(
                     required(
@@ -442,10 +445,11 @@ final class Grammar {
                             "credentials",
                             WORD,
                             "Your secret with the SSH key, the S3 keys or the REST login."),
+                    optional("every", BACKUP_INTERVAL, "The interval. Default: 1d."),
                     optional(
-                            "every",
-                            new Text("[1-9][0-9]{0,3}[mhd]", "an interval, such as 30m, 6h or 1d"),
-                            "The interval. Default: 1d."),
+                            "files-every",
+                            BACKUP_INTERVAL,
+                            "The interval for the shared files. Default: the same."),
                     optional("keep", new Count(1, 99), "The newest backups to keep. Default: 7."),
                     optional(
                             "bandwidth",

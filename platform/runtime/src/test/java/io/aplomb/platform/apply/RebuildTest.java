@@ -243,6 +243,19 @@ class RebuildTest {
     }
 
     @Test
+    void filesEvery_changesOnlyTheJobOfTheFiles() throws Exception {
+        String frequent = FILE.replace("/backups", "/backups, files-every: 30m");
+
+        applier(frequent).apply();
+
+        assertThat(List.of("database", "files", "state"))
+                .extracting(name -> Objects.requireNonNull(cluster.data.jobs.get(name)))
+                .extracting(job -> job.options().get("every"))
+                .containsExactly("1d", "30m", "1d");
+        assertConverged(frequent);
+    }
+
+    @Test
     void bandwidth_limitsEveryJob_untilItLeavesTheFile() throws Exception {
         String limited = FILE.replace("/backups", "/backups, bandwidth: 512");
 
