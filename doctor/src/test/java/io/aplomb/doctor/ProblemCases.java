@@ -205,8 +205,9 @@ final class ProblemCases {
         add(
                 Problem.PROTECTION_OFF,
                 MachineChecks.surroundings(
-                        new HostEnvironment(List.of(), List.of("SELinux")), List.of()),
-                MachineChecks.surroundings(new HostEnvironment(List.of(), List.of()), List.of()));
+                        new HostEnvironment(List.of(), List.of("SELinux"), List.of()), List.of()),
+                MachineChecks.surroundings(
+                        new HostEnvironment(List.of(), List.of(), List.of()), List.of()));
     }
 
     private static List<DetectedProblem> disk(
@@ -233,7 +234,13 @@ final class ProblemCases {
                                 new ProcessInfo(
                                         7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
                 MachineChecks.memory(new MemoryInfo(GIB, GIB), List.of(vrrp)));
-        HostEnvironment quiet = new HostEnvironment(List.of(), List.of());
+        HostEnvironment quiet = new HostEnvironment(List.of(), List.of(), List.of());
+        add(
+                Problem.UNTESTED_VERSION,
+                MachineChecks.surroundings(
+                        new HostEnvironment(List.of(), List.of(), List.of("ubuntu 24.04")),
+                        List.of()),
+                MachineChecks.surroundings(quiet, List.of()));
         add(
                 Problem.RIVAL_RUNS,
                 MachineChecks.surroundings(
@@ -241,7 +248,7 @@ final class ProblemCases {
                 // The two programs do different jobs.
                 MachineChecks.surroundings(
                         quiet, List.of(vrrp, program(Part.FOREIGN, "corosync"))));
-        HostEnvironment booting = new HostEnvironment(List.of("keepalived"), List.of());
+        HostEnvironment booting = new HostEnvironment(List.of("keepalived"), List.of(), List.of());
         add(
                 Problem.RIVAL_STARTS,
                 MachineChecks.surroundings(booting, List.of(vrrp)),

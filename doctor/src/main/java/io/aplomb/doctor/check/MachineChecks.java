@@ -138,7 +138,8 @@ public final class MachineChecks {
     }
 
     /**
-     * Checks for competing products that run or start at boot, and for disabled security features.
+     * Checks for competing products that run or start at boot, for disabled security features, and
+     * for untested versions.
      */
     public static List<DetectedProblem> surroundings(
             HostEnvironment environment, List<ProcessInfo> programs) {
@@ -174,6 +175,13 @@ public final class MachineChecks {
         }
         for (String off : environment.protectionsOff()) {
             found.add(DetectedProblem.of(Problem.PROTECTION_OFF, "protection", off));
+        }
+        if (!environment.untested().isEmpty()) {
+            found.add(
+                    DetectedProblem.of(
+                            Problem.UNTESTED_VERSION,
+                            "software",
+                            String.join(", ", environment.untested())));
         }
         return found;
     }

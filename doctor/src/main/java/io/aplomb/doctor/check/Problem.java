@@ -18,6 +18,7 @@ public enum Problem {
     DISK_READ_ONLY(Severity.ERROR),
     DISK_SLOW(Severity.WARNING),
     PROTECTION_OFF(Severity.ADVICE),
+    UNTESTED_VERSION(Severity.ADVICE),
     RIVAL_RUNS(Severity.ERROR),
     RIVAL_STARTS(Severity.WARNING),
 

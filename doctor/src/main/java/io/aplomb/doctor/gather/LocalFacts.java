@@ -8,6 +8,7 @@ import io.aplomb.doctor.facts.KernelSettings;
 import io.aplomb.doctor.facts.LocalAddress;
 import io.aplomb.doctor.facts.Lookup;
 import io.aplomb.doctor.facts.MemoryInfo;
+import io.aplomb.host.process.TestedVersions;
 import io.aplomb.linux.KernelClock;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.RunningProcess;
@@ -229,9 +230,9 @@ final class LocalFacts {
                 }
             }
         } catch (IOException withoutSystemd) {
-            return new HostEnvironment(List.of(), protectionsOff());
+            return new HostEnvironment(List.of(), protectionsOff(), TestedVersions.untested());
         }
-        return new HostEnvironment(List.copyOf(units), protectionsOff());
+        return new HostEnvironment(List.copyOf(units), protectionsOff(), TestedVersions.untested());
     }
 
     /**

@@ -118,11 +118,28 @@ public record PlatformCommands(
             Desired desired = compile(source, site);
             Observed observed =
                     offline ? Observed.nothing("") : new Observer(cluster()).observe(desired);
+            observed.machines().keySet().stream().sorted().forEach(this::checkVersions);
             Plan plan = Plan.of(desired, observed, isInLab());
             out.print(PlanText.of(site, plan, PlatformSpec.shown(command, desired)));
             code = plan.obstacles().isEmpty() ? code : FAILED;
         }
         return code;
+    }
+
+    private void checkVersions(String machine) {
+        try {
+            warnOfUntested(machine, cluster().machine(machine).untested(), err);
+        } catch (IOException _) {
+            // A daemon of version 1.0.0-rc1 does not know the request.
+        }
+    }
+
+    static void warnOfUntested(String machine, List<String> software, PrintStream err) {
+        if (!software.isEmpty()) {
+            err.printf(
+                    "Warning: %s has %s, with which Aplomb has not been tested%n",
+                    machine, String.join(", ", software));
+        }
     }
 
     static void requireDaemon(Map<String, String> environment) throws IOException {

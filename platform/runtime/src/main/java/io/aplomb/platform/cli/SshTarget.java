@@ -8,6 +8,7 @@ import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.remote.Installation;
+import io.aplomb.platform.remote.RemoteMachine;
 import io.aplomb.platform.remote.RemoteSite;
 import io.aplomb.platform.remote.Ssh;
 import java.io.IOException;
@@ -97,11 +98,19 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     private RemoteSite examine(Desired desired) throws IOException, InterruptedException {
         Platform platform = desired.platform();
         out.printf("Examining %s with ssh.%n", String.join(", ", platform.machines().keySet()));
-        return RemoteSite.examine(
-                platform,
-                desired.requirements(),
-                environment,
-                problem -> err.println("Warning: " + problem));
+        RemoteSite site =
+                RemoteSite.examine(
+                        platform,
+                        desired.requirements(),
+                        environment,
+                        problem -> err.println("Warning: " + problem));
+        for (RemoteMachine machine : site.machines()) {
+            if (!machine.isMember()) {
+                PlatformCommands.warnOfUntested(
+                        machine.name(), machine.untestedSystem().stream().toList(), err);
+            }
+        }
+        return site;
     }
 
     /** Returns whether there are any. */

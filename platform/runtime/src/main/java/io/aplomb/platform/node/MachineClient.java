@@ -49,6 +49,8 @@ public record MachineClient(Transport transport, String machine) {
             new Operation<>("platform.applying", Empty.class, Boolean.class);
     static final Operation<String[], String[]> SIGNS =
             new Operation<>("platform.signs", String[].class, String[].class);
+    static final Operation<Empty, String[]> UNTESTED =
+            new Operation<>("platform.untested", Empty.class, String[].class);
     static final Operation<Chunk, Empty> APPEND = Operation.of("platform.append", Chunk.class);
     static final Operation<UploadStart, Bytes> BEGIN_UPLOAD =
             new Operation<>("platform.begin-upload", UploadStart.class, Bytes.class);
@@ -198,6 +200,11 @@ public record MachineClient(Transport transport, String machine) {
     /** Returns those {@linkplain Requirement#anyOf signs} that the machine has. */
     public Set<String> present(List<String> signs) throws IOException {
         return Set.copyOf(List.of(transport.call(machine, SIGNS, signs.toArray(String[]::new))));
+    }
+
+    /** Returns the machine's system and packages with which Aplomb has not been tested. */
+    public List<String> untested() throws IOException {
+        return List.of(transport.call(machine, UNTESTED, EMPTY));
     }
 
     /** Copies a file or directory to the machine, where it appears completely or not at all. */

@@ -6,6 +6,7 @@ import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.host.events.EventHistory;
+import io.aplomb.host.process.TestedVersions;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
@@ -25,6 +26,7 @@ public final class PlatformService implements DaemonService {
                 .on(MachineClient.STATE, _ -> journal.state())
                 .onVoid(MachineClient.RECORD, bytes -> journal.record(MachineClient.decode(bytes)))
                 .on(MachineClient.DATABASE_PASSWORD, _ -> journal.databasePassword())
+                .on(MachineClient.UNTESTED, _ -> TestedVersions.untested().toArray(String[]::new))
                 .on(MachineClient.APPLYING, _ -> ApplyLock.isHeld(state))
                 .on(
                         MachineClient.SIGNS,

@@ -1,10 +1,12 @@
 package io.aplomb.platform.remote;
 
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.process.TestedVersions;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,7 +40,8 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     private static final String SCRIPT =
             "echo; echo \"name $(uname -n)\"; echo \"architecture $(uname -m)\"; for sign; do"
                     + " if case $sign in /*) ls -d $sign;; *) command -v \"$sign\";; esac >/dev/null 2>&1;"
-                    + " then echo \"has $sign\"; fi; done";
+                    + " then echo \"has $sign\"; fi; done;"
+                    + " grep -s ID= /etc/os-release || true";
 
     /**
      * Examines a machine, without changing anything.
@@ -80,6 +83,11 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     /** Returns whether it belongs to a cluster. */
     public boolean isMember() {
         return has(MEMBERSHIP);
+    }
+
+    /** Returns its operating system, if Aplomb has not been tested on that. */
+    public Optional<String> untestedSystem() {
+        return TestedVersions.untestedSystem(String.join("\n", facts));
     }
 
     boolean has(String sign) {

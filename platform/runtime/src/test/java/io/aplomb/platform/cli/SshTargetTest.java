@@ -159,6 +159,18 @@ class SshTargetTest {
     }
 
     @Test
+    void plan_onEmptyMachines_namesAnUntestedSystem() throws IOException {
+        Files.writeString(
+                directory.resolve("n1"), "name n1\nID=debian\nVERSION_ID=\"12\"\n" + RUNNING);
+        Files.writeString(
+                directory.resolve("192.0.2.12"),
+                "name n2\nID=ubuntu\nVERSION_ID=\"24.04\"\n" + RUNNING);
+
+        assertThat(run("plan", file.toString())).as(printed()).isZero();
+        assertThat(printed()).contains("Warning: n2 has ubuntu 24.04").doesNotContain("n1 has");
+    }
+
+    @Test
     void rebuild_sendsTheKeyAndThePlatformFile() throws IOException {
         Files.writeString(directory.resolve("n1"), "name n1\nhas python3\n" + RUNNING);
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\nhas python3\n" + RUNNING);

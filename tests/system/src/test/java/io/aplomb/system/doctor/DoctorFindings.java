@@ -22,6 +22,7 @@ public final class DoctorFindings {
                     "protection-off",
                     "resolver-slow",
                     "rival-starts",
+                    "untested-version",
                     "swapped");
 
     private DoctorFindings() {}
