@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +65,50 @@ public record FileRestore(Supplement supplement, Path work) {
         Files.setAttribute(target.path(), "unix:mode", mode);
         supplement.applyTop(List.of(), target.path(), work);
         return result;
+    }
+
+    /**
+     * Like {@link #merge}, for one file or directory of a snapshot.
+     *
+     * @param source the live directory of which the snapshot was made
+     * @param path absolute, or relative to the source; its parent must exist
+     * @return the absolute path
+     */
+    public String mergePath(Restic restic, String snapshot, GuardedDirectory source, Path path)
+            throws IOException, InterruptedException {
+        Path live = source.path().resolve(path).normalize();
+        Path parent = live.getParent();
+        if (parent == null || !parent.startsWith(source.path())) {
+            throw new IOException("%s is not below %s".formatted(live, source.path()));
+        }
+        GuardedDirectory target = GuardedDirectory.of(parent);
+        if (!target.path().equals(parent) || !Files.isDirectory(parent)) {
+            throw new IOException(
+                    "there is no directory %s; restore that path instead".formatted(parent));
+        }
+        Path relative = source.path().relativize(live);
+        Path extracted = Files.createDirectory(work.resolve("extracted")).toRealPath();
+        FileNodes.removeDefaultAcl(RawNames.bytes(extracted));
+        SpaceGuard.run(
+                extracted,
+                () -> {
+                    restic.extractPath(snapshot, supplement, extracted, relative);
+                    return "";
+                });
+        Path saved = extracted.resolve(relative);
+        Path savedParent = Objects.requireNonNull(saved.getParent());
+        if (!Files.exists(saved, LinkOption.NOFOLLOW_LINKS)
+                || !savedParent.toRealPath().equals(savedParent)) {
+            throw new IOException("backup %s does not have %s".formatted(snapshot, relative));
+        }
+        // The saved attributes of the source do not apply to the parent.
+        return new FileRestore(new Supplement("", 0, supplement.entries()), work)
+                .merge(
+                        target,
+                        directory -> {
+                            Files.move(saved, directory.resolve(saved.getFileName()));
+                            return live.toString();
+                        });
     }
 
     /**

@@ -402,8 +402,21 @@ public final class Restic implements AutoCloseable {
      */
     public void extract(String snapshot, Supplement supplement, Path target)
             throws IOException, InterruptedException {
+        restore(snapshot, supplement, target, List.of());
+    }
+
+    /** Like {@link #extract}, for one relative path and its parents. */
+    void extractPath(String snapshot, Supplement supplement, Path target, Path path)
+            throws IOException, InterruptedException {
+        String pattern = path.toString().replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
+        restore(snapshot, supplement, target, List.of("--include=/" + pattern));
+    }
+
+    private void restore(String snapshot, Supplement supplement, Path target, List<String> filter)
+            throws IOException, InterruptedException {
         List<String> command =
                 command("restore", "--no-lock", snapshot, "--verify", "--target=" + target);
+        command.addAll(filter);
         boolean sparse = savedBytes(supplement) > 0;
         if (sparse) {
             command.add("--sparse");

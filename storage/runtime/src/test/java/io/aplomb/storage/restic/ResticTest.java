@@ -148,6 +148,38 @@ class ResticTest {
     }
 
     @Test
+    void restore_ofOnePath_leavesTheOthersAlone() throws Exception {
+        sh(
+                "cd source; mkdir -p 'app/[a], b'; echo old | tee 'app/[a], b/file' app/other; chown -R 1234 app; chmod 700 app");
+        GuardedDirectory source = guarded("source");
+        Supplement supplement = Restic.scan(restic.tree(source, List.of()), work());
+        String snapshot = store(false);
+        String saved = sh(DESCRIBE, "source/app/[a], b");
+        sh("cd source/app; rm -r '[a], b'; echo new >other; ln -s ../../vault link");
+
+        new FileRestore(supplement, work())
+                .mergePath(restic, snapshot, source, Path.of("app/[a], b"));
+
+        assertThat(sh(DESCRIBE, "source/app/[a], b")).isEqualTo(saved);
+        assertThat(sh("cat source/app/other; stat -c %u:%a source/app"))
+                .isEqualTo("new\n1234:700\n");
+        Map<String, String> refusals =
+                Map.of(
+                        "../vault",
+                        "is not below",
+                        "app/link/config",
+                        "symbolic link",
+                        "app/absent",
+                        "does not have");
+        for (Map.Entry<String, String> refusal : refusals.entrySet()) {
+            FileRestore restore = new FileRestore(supplement, work());
+            Path path = Path.of(refusal.getKey());
+            assertThatThrownBy(() -> restore.mergePath(restic, snapshot, source, path))
+                    .hasMessageContaining(refusal.getValue());
+        }
+    }
+
+    @Test
     void directory_replacedByALinkAfterItsCheck_isNeitherReadNorWritten() throws Exception {
         sh("mkdir -p home/files secret; echo x >secret/key; chown -R 1234 home");
         GuardedDirectory files = guarded("home/files");

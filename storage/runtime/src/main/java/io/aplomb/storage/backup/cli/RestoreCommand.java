@@ -13,12 +13,14 @@ import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.Request;
 import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** The subcommand {@code restore}. Not thread-safe. */
 final class RestoreCommand {
     private static final String NODES = "--machines";
+    private static final String PATH = "--path";
     private static final String PASSWORD_SECRET = "password-secret";
 
     private final BackupCall call;
@@ -48,6 +50,12 @@ final class RestoreCommand {
 
     int run() throws CommandFailure, IOException, InterruptedException {
         Optional<String> into = call.arguments().value("--into");
+        boolean hasFiles =
+                source instanceof Source.Directory || source instanceof Source.SharedVolume;
+        if (call.arguments().has(PATH) && (into.isPresent() || !hasFiles)) {
+            throw CommandFailure.because(
+                    "--path applies only to a restore over a directory or a volume");
+        }
         if (into.isPresent()) {
             if (call.arguments().has(Arguments.CONFIRM) || call.arguments().has(NODES)) {
                 throw CommandFailure.because("--into excludes --confirm and --machines");
@@ -63,7 +71,9 @@ final class RestoreCommand {
                 .flatMap(Source::parse)
                 .equals(Optional.of(source))) {
             throw CommandFailure.because(
-                    "this restore would replace the live data of " + source.label(),
+                    "this restore would replace the live data of "
+                            + call.arguments().value(PATH).map(path -> path + " in ").orElse("")
+                            + source.label(),
                     "  to go on, add: --confirm " + source.label(),
                     "  to restore beside it, add: --into MACHINE:DIRECTORY");
         }
@@ -78,11 +88,14 @@ final class RestoreCommand {
 
     private String restore(String node, String directory) throws CommandFailure, IOException {
         archiveLatest();
+        Request request =
+                new Request(Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory);
+        Optional<Path> path = call.arguments().value(PATH).map(Path::of);
         String result =
-                call.perform(
-                        node,
-                        new Request(
-                                Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory));
+                path.isEmpty()
+                        ? call.perform(node, request)
+                        : call.await(
+                                node, call.local().peers().restorePath(node, request, path.get()));
         call.local()
                 .node()
                 .eventSink()

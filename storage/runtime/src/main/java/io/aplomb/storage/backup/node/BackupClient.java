@@ -6,12 +6,15 @@ import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.RepositoryLock;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** A client of the {@link Backups} of any machine. Thread-safe; its calls block. */
 public record BackupClient(Transport transport) {
     static final Operation<Request, String> START =
             new Operation<>("backups.start", Request.class, String.class);
+    static final Operation<RestorePath, String> RESTORE_PATH =
+            new Operation<>("backups.restore-path", RestorePath.class, String.class);
     static final Operation<String, TaskStatus> TASK =
             new Operation<>("backups.task", String.class, TaskStatus.class);
     static final Operation<Empty, TaskStatus[]> TASKS =
@@ -30,6 +33,8 @@ public record BackupClient(Transport transport) {
     static final Operation<ReplaceData, String> REPLACE_DATA =
             new Operation<>("backups.replace-data", ReplaceData.class, String.class);
 
+    record RestorePath(Request request, Path path) {}
+
     record InstallFile(String name, String text) {}
 
     record ReplaceData(String job, boolean restored) {}
@@ -37,6 +42,14 @@ public record BackupClient(Transport transport) {
     /** Starts a task, and returns its identifier. */
     public String start(String node, Request request) throws IOException {
         return transport.call(node, START, request);
+    }
+
+    /**
+     * Like {@link #start}, for the restore of one path. It is an operation of its own, because
+     * version 1.0.0-rc1 would ignore the path and restore everything.
+     */
+    public String restorePath(String node, Request request, Path path) throws IOException {
+        return transport.call(node, RESTORE_PATH, new RestorePath(request, path));
     }
 
     /** Returns the state of a task, after waiting a few seconds for its end. */

@@ -63,6 +63,9 @@ public final class Backups implements AutoCloseable {
     public void addHandlers(io.aplomb.host.rpc.Operations operations) {
         operations
                 .on(BackupClient.START, request -> start(local(), request))
+                .on(
+                        BackupClient.RESTORE_PATH,
+                        restore -> restorePath(local(), restore.request(), restore.path()))
                 .on(BackupClient.TASK, id -> awaitProgress(tasks().find(id)))
                 .on(
                         BackupClient.TASKS,
@@ -102,6 +105,11 @@ public final class Backups implements AutoCloseable {
     private String start(NodeContext here, Request request) {
         return tasks.start(request, task -> new RequestSteps(here, runs, task).perform(request))
                 .id();
+    }
+
+    private String restorePath(NodeContext here, Request request, Path path) {
+        Runs.Body<String> body = context -> new Restoration(context).restorePath(request, path);
+        return tasks.start(request, task -> runs.execute(here, task, request, body)).id();
     }
 
     private static TaskStatus awaitProgress(Task task) throws InterruptedException {

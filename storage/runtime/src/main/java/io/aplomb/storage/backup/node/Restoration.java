@@ -125,6 +125,20 @@ record Restoration(RunContext context) {
         return "backup %s is restored: %s".formatted(backup.snapshot(), result);
     }
 
+    /** Restores one file or directory over the source. */
+    String restorePath(Request request, Path path) throws IOException, InterruptedException {
+        Backup backup = choose(context.job(), request);
+        GuardedDirectory source = context.local().directory(context.job().settings().source());
+        context.task().step("restoring %s from backup %s".formatted(path, backup.snapshot()));
+        try (ScratchDirectory work = context.scratch()) {
+            String live =
+                    new FileRestore(supplement(backup), work.path())
+                            .mergePath(context.restic(), backup.snapshot(), source, path);
+            return "%s is restored, from backup %s, which began at %s"
+                    .formatted(live, backup.snapshot(), JobReport.time(backup.startedAtMs()));
+        }
+    }
+
     private static Backup choose(Job job, Request request) throws IOException {
         if (!request.backup().isEmpty()) {
             return job.find(request.backup())
