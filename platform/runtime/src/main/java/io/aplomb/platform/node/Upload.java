@@ -4,22 +4,32 @@ import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.Digest;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.Artifact;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One copy of an archive to a machine's {@link Releases}. Not thread-safe. */
 final class Upload implements Delta.Target {
     /** Larger requests survive collections of the young generation, and so make the heaps grow. */
-    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int MIN_CHUNK_BYTES = 64 << 10;
+
+    /** The daemon's heap holds several copies of a request. */
+    private static final int MAX_CHUNK_BYTES = 1 << 20;
+
+    /** The number of small requests from which the latency of the network is estimated. */
+    private static final int SAMPLES = 8;
 
     private final Transport transport;
     private final String machine;
     private final String digest;
     private final String series;
+    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private long offset;
+    private int requests;
+    private long fastestMs = Integer.MAX_VALUE;
 
     Upload(MachineClient client, Artifact artifact) {
         this.transport = client.transport();
@@ -37,6 +47,7 @@ final class Upload implements Delta.Target {
         byte[] index =
                 new Delta(base.orElse(Bytes.EMPTY).toArray(), this, sizeBytes, report)
                         .send(archive);
+        sendPending();
         if (base.isEmpty()) {
             transport.run(machine, MachineClient.UNPACK, digest);
         } else if (!transport.call(
@@ -46,6 +57,7 @@ final class Upload implements Delta.Target {
             report.accept("the copy differs from the plan; sending all files");
             offset = 0;
             byte[] _ = new Delta(new byte[0], this, sizeBytes, report).send(archive);
+            sendPending();
             transport.run(machine, MachineClient.UNPACK, digest);
         }
     }
@@ -72,19 +84,41 @@ final class Upload implements Delta.Target {
 
     @Override
     public void append(byte[] bytes, int length) throws IOException {
-        for (int from = 0; from < length; from += CHUNK_BYTES) {
-            Bytes content =
-                    Bytes.of(Arrays.copyOfRange(bytes, from, Math.min(length, from + CHUNK_BYTES)));
-            transport.run(
-                    machine,
-                    MachineClient.APPEND,
-                    new MachineClient.Chunk(digest, offset, content));
-            offset += content.length();
+        for (int from = 0; from < length; ) {
+            int count = Math.min(length - from, chunkBytes() - pending.size());
+            pending.write(bytes, from, count);
+            from += count;
+            if (pending.size() == chunkBytes()) {
+                sendPending();
+            }
         }
+    }
+
+    /** Each request waits for its answer, so a distant machine gets larger ones. */
+    private int chunkBytes() {
+        return requests < SAMPLES
+                ? MIN_CHUNK_BYTES
+                : Math.clamp(fastestMs * MIN_CHUNK_BYTES / 2, MIN_CHUNK_BYTES, MAX_CHUNK_BYTES);
+    }
+
+    private void sendPending() throws IOException {
+        if (pending.size() == 0) {
+            return;
+        }
+        long startMs = SystemClock.nowMs();
+        transport.run(
+                machine,
+                MachineClient.APPEND,
+                new MachineClient.Chunk(digest, offset, Bytes.of(pending.toByteArray())));
+        fastestMs = Math.min(fastestMs, SystemClock.nowMs() - startMs);
+        requests++;
+        offset += pending.size();
+        pending.reset();
     }
 
     @Override
     public void copy(long baseOffset, long lengthBytes) throws IOException {
+        sendPending();
         transport.run(
                 machine,
                 MachineClient.APPEND_RANGE,

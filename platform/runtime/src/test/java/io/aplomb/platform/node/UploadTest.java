@@ -64,4 +64,26 @@ class UploadTest {
         assertThat(connections).hasSize(1);
         assertThat(lines.getFirst()).startsWith("n2: ").contains("earlier version");
     }
+
+    @Test
+    void upload_toADistantMachine_takesFewRequests() throws IOException {
+        List<Integer> sizes = new ArrayList<>();
+        Operations machine =
+                new Operations()
+                        .onVoid(
+                                MachineClient.APPEND,
+                                chunk -> {
+                                    Thread.sleep(35); // the latency of the network
+                                    sizes.add(chunk.content().length());
+                                })
+                        .onVoid(MachineClient.UNPACK, _ -> {});
+
+        new MachineClient(machine.local(), "n2")
+                .upload(
+                        out -> out.write(new byte[5 * MEBIBYTE]),
+                        new Artifact("app", "root", "digest", "app", true),
+                        _ -> {});
+
+        assertThat(sizes).hasSizeLessThan(16).allMatch(size -> size <= MEBIBYTE);
+    }
 }
