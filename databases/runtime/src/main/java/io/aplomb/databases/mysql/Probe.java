@@ -107,7 +107,6 @@ final class Probe implements AutoCloseable {
      * which is not a hang.
      */
     static void purge(Instance instance) {
-
         try (Session session = instance.connect(Duration.ofSeconds(1))) {
             List<Session.Row> logs = session.rows("SHOW BINARY LOGS");
             long allowedBytes = allowedMib(instance, session, logs) * MIB;

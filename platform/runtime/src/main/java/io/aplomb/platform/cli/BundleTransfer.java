@@ -21,35 +21,48 @@ import java.util.function.Consumer;
  * of the next {@link Delta}. Its shell assembles the copy, so its version of Aplomb does not
  * matter. Immutable.
  *
- * @param cache the machine's directory for the base and its index, below one that only root
- *     controls
+ * @param cache the machine's directory for the base and its index
  */
 record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
     /** The usual {@link #cache}. */
     static final String CACHE = "/var/lib/aplomb/last-bundle";
 
+    /**
+     * Replaces the cache $2 by a directory beside the copy $1, unless its parent is root's alone.
+     */
+    private static final String GUARD =
+            "[ -n \"$(find \"${2%/*}/\" -maxdepth 0 -uid \"$(stat -c %u \"${1%/*}\")\" ! -perm /022 2>/dev/null)\" ] || set -- \"$1\" \"$1.cache\"; ";
+
+    /**
+     * Writes a small copy $1. It removes the cache $2, which could keep a former private key for
+     * ever.
+     */
+    private static final String WRITE = GUARD + "rm -rf \"$2\"; cat >\"$1\"";
+
     /** Prints the free KiB beside the copy $1, and the index in the cache $2. */
     private static final String EXAMINE =
-            "echo; echo $(df -k --output=avail \"${1%/*}\" | tail -n 1) $(cat \"$2/index\" 2>/dev/null)";
+            GUARD
+                    + "echo; echo $(df -k --output=avail \"${1%/*}\" | tail -n 1) $(cat \"$2/index\" 2>/dev/null)";
 
     /**
      * Writes the copy $1 from the {@link Instructions}, verifies it, and tries to keep it in $2.
      */
     private static final String ASSEMBLE =
-            String.join(
-                    " ",
-                    "umask 077; rm -f \"$2/index\"; part='dd bs=64K iflag=fullblock,count_bytes,skip_bytes status=none';",
-                    "while read -r kind first second; do case $kind in",
-                    "data) $part count=$first;; copy) $part if=\"$2/base\" skip=$first count=$second;; *) break;;",
-                    "esac; done >\"$1\"; cat >\"$1.index\";",
-                    "[ \"$(sha256sum <\"$1\")\" = \"$first  -\" ] || { echo the checksum is wrong >&2; exit 1; };",
-                    "rm -f \"$2/base\"; mkdir -p \"$2\" && ln \"$1\" \"$2/base\" && mv \"$1.index\" \"$2/index\" || true");
+            GUARD
+                    + String.join(
+                            " ",
+                            "umask 077; rm -f \"$2/index\"; part='dd bs=64K iflag=fullblock,count_bytes,skip_bytes status=none';",
+                            "while read -r kind first second; do case $kind in",
+                            "data) $part count=$first;; copy) $part if=\"$2/base\" skip=$first count=$second;; *) break;;",
+                            "esac; done >\"$1\"; cat >\"$1.index\";",
+                            "[ \"$(sha256sum <\"$1\")\" = \"$first  -\" ] || { echo the checksum is wrong >&2; exit 1; };",
+                            "rm -f \"$2/base\"; mkdir -p \"$2\" && ln \"$1\" \"$2/base\" && mv \"$1.index\" \"$2/index\" || true");
 
     /** Writes a bundle to a file in a private directory of the machine. */
     void send(Archive.Content bundle, String copy) throws IOException, InterruptedException {
         long sizeBytes = Archive.sizeBytes(bundle);
         if (sizeBytes < Delta.MIN_ARCHIVE_BYTES) {
-            FileTransfer.send(ssh, copy, bundle::writeTo);
+            ssh.output(Ssh.script(WRITE, List.of(copy, cache)), bundle::writeTo);
             return;
         }
         byte[] index = examine(copy, sizeBytes);

@@ -178,7 +178,7 @@ record FileTransfer(
         return tokens;
     }
 
-    static void send(Ssh ssh, String copy, Ssh.Input contents)
+    private static void send(Ssh ssh, String copy, Ssh.Input contents)
             throws IOException, InterruptedException {
         ssh.output(Ssh.script("cat >\"$1\"", List.of(copy)), contents);
     }

@@ -48,7 +48,7 @@ class SshTargetTest {
             while [ "$1" != -- ]; do shift; done
             [ -e "$2" ] || { echo "no route to $2" >&2; exit 255; }
             case $3 in *'uname -n'*) cat "$2" ;; *mktemp*) echo /var/tmp/aplomb-bundle.1 ;;
-              *'cat >'*) cat >"copy-${3##*/}" ;; *base64*) printf 'Welcome\\n\\nAP8K' ;;
+              */last-bundle) cat >copy-bundle ;; *'cat >'*) cat >"copy-${3##*/}" ;; *base64*) printf 'Welcome\\n\\nAP8K' ;;
               *' rm -rf '*) touch removed ;; *' aplomb host auth'* | *' aplomb cluster token'*) cat >/dev/null ;;
               */etc/aplomb/admitted*) echo "$2 ${3##* sh }" >>admitted ;;
               *) echo "$2 aplomb ${3##* aplomb }" >>calls; exit "$(cat code 2>/dev/null || echo 0)" ;; esac
@@ -303,6 +303,13 @@ class SshTargetTest {
         Files.write(directory.resolve("cache/base"), new byte[bundle.length]);
         assertThat(sentBytes(bundle)).isGreaterThan(bundle.length);
         assertThat(sentBytes(bundle)).isLessThan(3_000);
+
+        assertThat(sentBytes(new byte[10])).isEqualTo(10);
+        assertThat(directory.resolve("cache")).doesNotExist();
+
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
+        assertThat(sentBytes(bundle)).isGreaterThan(bundle.length);
+        assertThat(directory.resolve("cache")).doesNotExist();
     }
 
     private long sentBytes(byte[] bundle) throws Exception {
