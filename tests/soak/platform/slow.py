@@ -31,11 +31,12 @@ async def main():
     tasks = [asyncio.create_task(hold("uploads", 443, UPLOAD)) for _ in range(200)]
     await asyncio.sleep(2)
     tasks += [asyncio.create_task(hold("slow connections", 80, b"GET / HTTP/1.1\r\nX: ")) for _ in range(2000)]
-    open(stop + ".running", "w").close()
     for _ in range(600):
+        if counts["uploads"] >= 200 and counts["slow connections"] >= 2000:
+            open(stop + ".running", "w").close()
         if not os.path.exists(stop):
             await asyncio.sleep(1)
-    print(dict(counts) if counts["uploads"] >= 200 else f"failed: only {counts}", flush=True)
+    print(dict(counts), flush=True)
 
 
 resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))
