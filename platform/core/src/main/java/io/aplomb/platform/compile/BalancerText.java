@@ -83,6 +83,11 @@ record BalancerText(Platform platform) {
 
     /** Returns the sections through which the applications of a machine reach the primary. */
     static String databaseRoute(Database database) {
+        return databaseRoute(database, database.moveSessions());
+    }
+
+    /** Returns the route with a given value of {@code move-sessions}. */
+    static String databaseRoute(Database database, boolean moveSessions) {
         return """
 
                defaults
@@ -99,9 +104,7 @@ record BalancerText(Platform platform) {
                         Database.LOCAL_PORT,
                         Database.SET,
                         database.port(),
-                        database.moveSessions()
-                                ? " ssl verify none\n    option pgsql-sessions secure"
-                                : "");
+                        moveSessions ? " ssl verify none\n    option pgsql-sessions secure" : "");
     }
 
     /** Returns the sections that serve the clients, with the copy of a local certificate. */

@@ -3,6 +3,7 @@ package io.aplomb.platform.compile;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import java.net.URI;
@@ -113,7 +114,11 @@ public record Desired(
                                                         + new BalancerText(platform)
                                                                 .entry(local.certificate(entry)));
                 // The user's file can be an edited copy of the generated one.
-                own.put(HAPROXY, withRoute(text, route));
+                own.put(
+                        HAPROXY,
+                        route.isEmpty()
+                                ? text
+                                : withRoute(text, platform.database().orElseThrow()));
                 entry.vcl()
                         .ifPresent(
                                 path ->
@@ -142,12 +147,15 @@ public record Desired(
         return route.replace(" secure\n", "\n");
     }
 
-    private static String withRoute(String text, String route) {
-        String former = formerRoute(route);
-        if (text.contains(route)) {
-            return text;
-        }
-        return text.contains(former) ? text.replace(former, route) : text + route;
+    /** Appends the route, or puts it in the place of one that was generated with other options. */
+    private static String withRoute(String text, Database database) {
+        String route = BalancerText.databaseRoute(database);
+        String moving = BalancerText.databaseRoute(database, true);
+        return Stream.of(moving, formerRoute(moving), BalancerText.databaseRoute(database, false))
+                .filter(text::contains)
+                .findFirst()
+                .map(copied -> text.replace(copied, route))
+                .orElse(text + route);
     }
 
     private static String databaseRoute(Platform platform) {

@@ -155,7 +155,8 @@ public final class Archive {
 
     /**
      * Extracts an archive into an empty, private directory, without flushing it to disk. The files
-     * stay root's. Only the reader's group can then enter the directory.
+     * stay root's, except a certificate for {@code nobody}. Only the reader's group can then enter
+     * the directory.
      */
     public static void extract(InputStream archive, Path directory) throws IOException {
         DataInputStream in = new DataInputStream(archive);
@@ -172,7 +173,12 @@ public final class Archive {
             switch (kind) {
                 case LINK -> Files.createSymbolicLink(path, Path.of(in.readUTF()));
                 case DIRECTORY -> directories.add(permit(Files.createDirectory(path), "rwxr-xr-x"));
-                default -> extractFile(in, path, kind == FILE ? "rw-r--r--" : "rwxr-xr-x");
+                default -> {
+                    extractFile(in, path, kind == FILE ? "rw-r--r--" : "rwxr-xr-x");
+                    if (name.equals(Artifact.DATA_PLANE)) {
+                        LocalSystem.excludeSharedGroup(path, reader);
+                    }
+                }
             }
         }
         if (reader.switched()) {

@@ -131,7 +131,18 @@ final class LocalSystem {
                     AtomicFile.Mode.PRIVATE);
             Files.setAttribute(partial, "unix:gid", firstExisting(request.readers()).gid());
             Files.setPosixFilePermissions(partial, PosixFilePermissions.fromString("rw-r-----"));
+
             AtomicFile.rename(partial, file);
+        }
+    }
+
+    /**
+     * Gives a key to its reader alone if that is {@code nobody}, whose group other accounts share.
+     */
+    static void excludeSharedGroup(Path key, SystemAccount reader) throws IOException {
+        if (reader.switched() && reader.name().equals("nobody")) {
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
+            Files.setAttribute(key, "unix:uid", reader.uid());
         }
     }
 

@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.base.net.InternalPort;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,26 @@ class NetworkChangeTest {
                                                                 .contains(InternalPort.tcp(8080)))
                                         .collect(Collectors.joining(" ")))
                 .containsExactly("n1 n2", "n1 n2 n3", "n1 n3");
+    }
+
+    @Test
+    void copiedHaproxyFile_keepsOneRoute_whenMoveSessionsChanges() throws Exception {
+        FakePlatform platform = new FakePlatform(directory, SMALL);
+        Supplier<String> installed =
+                () ->
+                        platform.cluster
+                                .files
+                                .getOrDefault("n1", Map.of())
+                                .getOrDefault(Desired.HAPROXY, "");
+        for (boolean moves : List.of(false, true)) {
+            Files.writeString(directory.resolve("own.cfg"), installed.get());
+            platform.apply(
+                    SMALL.replace("2.100}", "2.100, haproxy: own.cfg}")
+                            .replace("postgresql", "postgresql, move-sessions: " + moves));
+
+            assertThat(installed.get()).containsOnlyOnce("listen database");
+            assertThat(installed.get().contains("pgsql-sessions")).isEqualTo(moves);
+        }
     }
 
     @Test

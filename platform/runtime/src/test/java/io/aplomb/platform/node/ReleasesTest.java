@@ -9,6 +9,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Poll;
+import io.aplomb.linux.UserDatabase;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Task;
@@ -146,6 +147,25 @@ class ReleasesTest {
         assertThat(Files.getAttribute(root.resolve(digest), "unix:gid"))
                 .isEqualTo(SystemAccount.named(READER).gid());
         assertThat(Archive.digest(tree(source), "daemon")).isNotEqualTo(digest);
+    }
+
+    @Test
+    @SystemTest
+    void certificate_withoutTheAccountOfTheDataPlane_isClosedToTheGroupOfNobody()
+            throws IOException {
+        RequiredPrivileges.root();
+        SourceTree key = tree(source.resolve("run"));
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        Archive.of(key, Artifact.DATA_PLANE).writeTo(archive);
+
+        Archive.extract(new ByteArrayInputStream(archive.toByteArray()), directory);
+
+        Path copy = directory.resolve("run");
+        assertThat(Files.getOwner(copy).getName() + " " + mode(copy))
+                .isEqualTo(
+                        UserDatabase.user(Artifact.DATA_PLANE).isPresent()
+                                ? "root rwxr-xr-x"
+                                : "nobody r--------");
     }
 
     @Test
