@@ -75,12 +75,13 @@ public final class PacketPath {
     }
 
     private ChainResult traverse(Chain chain, int depth) {
+        boolean possiblyReturned = false;
         for (Rule rule : chain.rules()) {
             Optional<Boolean> applies = applies(rule.conditions());
             if (applies.isPresent() && !applies.get()) {
                 continue;
             }
-            boolean certain = applies.isPresent();
+            boolean certain = applies.isPresent() && !possiblyReturned;
             switch (rule.verdict()) {
                 case ACCEPT -> {
                     if (certain) {
@@ -97,6 +98,7 @@ public final class PacketPath {
                     if (certain) {
                         return ChainResult.UNDECIDED;
                     }
+                    possiblyReturned = true;
                 }
                 case JUMP, GOTO -> {
                     ChainResult result = traverseNamed(rule.target(), chain, depth);

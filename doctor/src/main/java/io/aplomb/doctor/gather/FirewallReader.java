@@ -44,12 +44,17 @@ final class FirewallReader {
     private final Map<String, List<Rule>> rules = new LinkedHashMap<>();
     private final Map<String, JsonElement> sets = new LinkedHashMap<>();
 
-    private FirewallReader() {}
+    /** Whether a rule of nftables changes the destination of packets. */
+    private final boolean redirects;
+
+    private FirewallReader(String text) {
+        redirects = text.contains("\"dnat\":") || text.contains("\"redirect\":");
+    }
 
     /** Returns all chains; empty if the text is not a ruleset. */
     static List<Chain> read(String text) {
         try {
-            return new FirewallReader().chains(JsonParser.parseString(text).getAsJsonObject());
+            return new FirewallReader(text).chains(JsonParser.parseString(text).getAsJsonObject());
         } catch (JsonParseException | IllegalStateException unreadable) {
             return List.of();
         }
@@ -114,6 +119,7 @@ final class FirewallReader {
             }
             switch (name) {
                 case "match" -> conditions.add(match(body.getAsJsonObject(), table));
+                case "xt" -> conditions.add(extension(rule, body, conditions.isEmpty()));
                 case "vmap" -> {
                     return map(rule, body.getAsJsonObject(), conditions);
                 }
@@ -124,6 +130,16 @@ final class FirewallReader {
             }
         }
         return List.of(newRule(rule, conditions, Verdict.CONTINUE, ""));
+    }
+
+    /** nft omits the arguments of an iptables extension. Those of ufw's first rules are known. */
+    private static Condition extension(JsonObject rule, JsonElement body, boolean first) {
+        return first
+                        && text(rule, "chain").equals("ufw-before-input")
+                        && body.isJsonObject()
+                        && text(body.getAsJsonObject(), "name").equals("conntrack")
+                ? new Condition.State(List.of("related", "established", "invalid"), false)
+                : new Condition.Other();
     }
 
     private static Rule newRule(
@@ -197,6 +213,11 @@ final class FirewallReader {
                             ? new Condition.Source(names)
                             : new Condition.Other();
             case "state" -> new Condition.State(names, negated);
+            case "status" ->
+                    !redirects && table.endsWith(" firewalld") && names.equals(List.of("dnat"))
+                            ? new Condition.State(names, negated)
+                            : new Condition.Other();
+            case "icmp", "icmpv6" -> new Condition.Protocol(List.of(attribute), false);
             case "interface" -> new Condition.Interface(names, negated);
             default -> new Condition.Other();
         };
@@ -218,7 +239,8 @@ final class FirewallReader {
         }
         JsonObject state = object.getAsJsonObject("ct");
         if (state != null) {
-            return text(state, "key").equals("state") ? "state" : "";
+            String key = text(state, "key");
+            return key.equals("state") || key.equals("status") ? key : "";
         }
         JsonObject payload = object.getAsJsonObject("payload");
         if (payload == null) {
@@ -229,6 +251,7 @@ final class FirewallReader {
             case "protocol", "nexthdr" -> "protocol";
             case "dport" -> protocol;
             case "saddr" -> "source";
+            case "type" -> protocol.startsWith("icmp") ? protocol : "";
             default -> "";
         };
     }

@@ -6,6 +6,9 @@ import io.aplomb.base.net.InternalPort;
 import io.aplomb.doctor.check.PacketPath;
 import io.aplomb.doctor.facts.Firewall;
 import io.aplomb.doctor.facts.RequiredPort;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +125,21 @@ final class FirewallReaderTest {
         Firewall.Rule rule = firewall("{\"accept\":null}").chains().getFirst().rules().getFirst();
         assertThat(rule.handle()).isEqualTo(7);
         assertThat(rule.comment()).isEqualTo("aplomb tcp 80");
+    }
+
+    /** The files have the input chains of ufw 0.36 and firewalld 1.3, with only ssh allowed. */
+    @Test
+    void rulesOfUfwAndFirewalld_closeAllButTheAllowedPort() throws IOException {
+        for (String manager : List.of("ufw", "firewalld")) {
+            try (InputStream in = getClass().getResourceAsStream(manager + ".json")) {
+                String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                Firewall firewall = new Firewall(manager, FirewallReader.read(text));
+
+                assertThat(isClosed(firewall, "tcp", 22)).as(manager).isFalse();
+                assertThat(isClosed(firewall, "tcp", 2224)).as(manager).isTrue();
+                assertThat(isClosed(firewall, "udp", 5407)).as(manager).isTrue();
+            }
+        }
     }
 
     @Test
