@@ -22,10 +22,15 @@ import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +55,20 @@ public final class NetworkService implements DaemonService {
     /** The interval of the checks that read the process table or run a program. */
     private static final long INSPECTION_INTERVAL_MS = 10_000;
 
+    /** A handshake can take 5 s, and a busy machine can miss a probe. */
+    private static final int FAILURES_UNTIL_REPORT = 3;
+
     private final Loop loop = new Loop("network", this::round, this::pauseMs).onPlatformThread();
+
+    /** A probe can wait for seconds, which must not delay the restoration of the firewall. */
+    private final Loop probes =
+            new Loop("tunnel", this::probe, () -> Loop.UNTIL_WOKEN)
+                    .retryingAfter(Duration.ofMillis(INSPECTION_INTERVAL_MS))
+                    .expectingOutages();
+
+    /** The consecutive failed probes, by peer. Only the thread of the probes uses it. */
+    private final Map<String, Integer> failures = new HashMap<>();
+
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
 
     /** The state of any other node may be old, and admit a machine that has since been removed. */
@@ -64,7 +82,6 @@ public final class NetworkService implements DaemonService {
     private StateDirectory directory = new StateDirectory(StateDirectory.DEFAULT);
     private MachineNetwork machine = new MachineNetwork(directory, DEVICE);
     private List<InternalPort> filePorts = List.of();
-    private List<String> silent = List.of();
     private long inspectedMs;
 
     @Override
@@ -97,7 +114,7 @@ public final class NetworkService implements DaemonService {
                 .onVoid(NetworkClient.ENFORCE, _ -> enforceLatest())
                 .on(
                         NetworkClient.TUNNEL_PROBLEMS,
-                        _ -> tunnelProblems(view(node())).toArray(String[]::new))
+                        _ -> tunnelProblems(view(node())).values().toArray(String[]::new))
                 .onVoid(
                         NetworkClient.ADMIT_DRILL,
                         access -> {
@@ -112,6 +129,7 @@ public final class NetworkService implements DaemonService {
     @Override
     public void start(DaemonContext daemon) {
         loop.start();
+        probes.start();
     }
 
     @Override
@@ -139,7 +157,7 @@ public final class NetworkService implements DaemonService {
 
     @Override
     public List<String> problems() {
-        String problem = loop.problem();
+        String problem = loop.problem().isEmpty() ? probes.problem() : loop.problem();
         return problem.isEmpty() ? tunnelProblems : List.of(problem);
     }
 
@@ -273,11 +291,7 @@ public final class NetworkService implements DaemonService {
                 Optional.empty());
     }
 
-    /**
-     * A peer is reported at its second inspection without a session, because a handshake can take 5
-     * s.
-     */
-    private synchronized void inspect() throws IOException, InterruptedException {
+    private synchronized void inspect() throws IOException {
         if (SystemClock.nowMs() - inspectedMs < INSPECTION_INTERVAL_MS) {
             return;
         }
@@ -285,60 +299,70 @@ public final class NetworkService implements DaemonService {
         if (!filePorts.isEmpty()) {
             filePorts = GlusterPorts.list();
         }
+        probes.wake();
+    }
+
+    private void probe() throws IOException, InterruptedException {
         Optional<NetworkState> view = current();
-        List<String> before = silent;
-        silent =
-                view.isPresent() && machine.saved().tunnel().isPresent()
-                        ? silentPeers(view.get())
-                        : List.of();
-        tunnelProblems =
-                silent.stream().filter(before::contains).map(NetworkService::noHandshake).toList();
+        Map<String, String> found =
+                view.isPresent() && hasTunnel() ? tunnelProblems(view.get()) : Map.of();
+        failures.keySet().retainAll(found.keySet());
+        List<String> lasting = new ArrayList<>();
+        found.forEach(
+                (peer, problem) -> {
+                    if (failures.merge(peer, 1, Integer::sum) >= FAILURES_UNTIL_REPORT) {
+                        lasting.add(problem);
+                    }
+                });
+        tunnelProblems = List.copyOf(lasting);
+    }
+
+    private synchronized boolean hasTunnel() throws IOException {
+        return machine.saved().tunnel().isPresent();
+    }
+
+    private synchronized Set<String> connectedKeys() throws IOException, InterruptedException {
+        return machine.tunnel().connectedKeys();
     }
 
     /**
-     * Returns the members with which the tunnel has no session, although they are online or
-     * excluded.
+     * Returns why the tunnel does not reach some members that are online or excluded, by their
+     * names. Once the traffic is routed, a connection must pass too: a session outlasts its path by
+     * minutes, and another firewall may refuse the device.
      */
-    private synchronized List<String> silentPeers(NetworkState view)
+    private Map<String, String> tunnelProblems(NetworkState view)
             throws IOException, InterruptedException {
-        Set<String> connected = machine.tunnel().connectedKeys();
+        Set<String> connected = connectedKeys();
         Set<String> excluded = nodes.get().map(node -> node.excluded().keySet()).orElse(Set.of());
-        return view.peers().stream()
-                .filter(peer -> view.key(peer).filter(connected::contains).isEmpty())
-                .map(Member::name)
-                .filter(name -> view.state().isUp(name) || excluded.contains(name))
-                .toList();
-    }
-
-    private static String noHandshake(String peer) {
-        return "WireGuard gets no handshake from %s; each firewall between the machines must allow UDP port %d"
-                .formatted(peer, NetworkPolicy.TUNNEL_PORT);
-    }
-
-    /**
-     * Once the traffic is routed, a connection must pass too. Another firewall may refuse the
-     * device.
-     */
-    private List<String> tunnelProblems(NetworkState view)
-            throws IOException, InterruptedException {
-        List<String> peers = silentPeers(view);
-        if (!peers.isEmpty()
-                || view.policy()
+        boolean routed =
+                view.policy()
                         .filter(policy -> policy.encryption() == NetworkPolicy.Encryption.ON)
-                        .isEmpty()) {
-            return peers.stream().map(NetworkService::noHandshake).toList();
+                        .isPresent();
+        Map<String, String> problems = new TreeMap<>();
+        for (Member peer : view.peers()) {
+            String name = peer.name();
+            if (!view.state().isUp(name) && !excluded.contains(name)) {
+                continue;
+            }
+            if (view.key(peer).filter(connected::contains).isEmpty()) {
+                problems.put(
+                        name,
+                        "WireGuard gets no handshake from %s; each firewall between the machines must allow UDP port %d"
+                                .formatted(name, NetworkPolicy.TUNNEL_PORT));
+            } else if (routed
+                    && PortState.of(peer.addresses().getFirst(), Platform.METRICS_PORT)
+                            == PortState.UNREACHABLE) {
+                problems.put(
+                        name,
+                        "port %d of %s cannot be reached through WireGuard; each firewall must allow UDP port %d, and the interface %s"
+                                .formatted(
+                                        Platform.METRICS_PORT,
+                                        name,
+                                        NetworkPolicy.TUNNEL_PORT,
+                                        DEVICE));
+            }
         }
-        return view.peers().stream()
-                .filter(peer -> view.state().isUp(peer.name()))
-                .filter(
-                        peer ->
-                                PortState.of(peer.addresses().getFirst(), Platform.METRICS_PORT)
-                                        == PortState.UNREACHABLE)
-                .map(
-                        peer ->
-                                "port %d of %s cannot be reached through WireGuard; your own firewall must allow the interface %s"
-                                        .formatted(Platform.METRICS_PORT, peer.name(), DEVICE))
-                .toList();
+        return problems;
     }
 
     /** Refuses to close the port of another program, which could be the administrator's sshd. */
@@ -355,5 +379,6 @@ public final class NetworkService implements DaemonService {
     @Override
     public void close() {
         loop.stop();
+        probes.stop();
     }
 }

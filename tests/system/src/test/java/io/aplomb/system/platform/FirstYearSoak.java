@@ -157,8 +157,8 @@ class FirstYearSoak {
         lab.must("aplomb lab start spare");
         lab.prepare("spare", "node2");
         edit("192.0.2.12", "192.0.2.22");
-// The old machine must pass the firewall, so that the refusal of its keys is tested.
-edit("(?m)^entry:", "network: {allow: {all: 192.0.2.12}}\n$0");
+        // The old machine must pass the firewall, so that the refusal of its keys is tested.
+        edit("(?m)^entry:", "network: {allow: {all: 192.0.2.12}}\n$0");
         String replace = guide("A machine is dead", 0);
 
         planned(
