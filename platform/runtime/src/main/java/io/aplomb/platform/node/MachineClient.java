@@ -8,6 +8,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.alarm.Alarm;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Instance;
@@ -210,7 +211,7 @@ public record MachineClient(Transport transport, String machine) {
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
     public void upload(Archive.Content archive, Artifact artifact, Consumer<String> progress)
             throws IOException {
-        new Upload(this, artifact).run(archive, progress);
+        new Upload(this, artifact, SystemClock::nowMs).run(archive, progress);
     }
 
     /** Removes the copies other than those with the digests. */

@@ -4,12 +4,12 @@ import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.Digest;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.Artifact;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** One copy of an archive to a machine's {@link Releases}. Not thread-safe. */
 final class Upload implements Delta.Target {
@@ -26,12 +26,14 @@ final class Upload implements Delta.Target {
     private final String machine;
     private final String digest;
     private final String series;
+    private final LongSupplier nowMs;
     private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
     private long offset;
     private int requests;
     private long fastestMs = Integer.MAX_VALUE;
 
-    Upload(MachineClient client, Artifact artifact) {
+    Upload(MachineClient client, Artifact artifact, LongSupplier nowMs) {
+        this.nowMs = nowMs;
         this.transport = client.transport();
         this.machine = client.machine();
         this.digest = artifact.digest();
@@ -105,12 +107,12 @@ final class Upload implements Delta.Target {
         if (pending.size() == 0) {
             return;
         }
-        long startMs = SystemClock.nowMs();
+        long startMs = nowMs.getAsLong();
         transport.run(
                 machine,
                 MachineClient.APPEND,
                 new MachineClient.Chunk(digest, offset, Bytes.of(pending.toByteArray())));
-        fastestMs = Math.min(fastestMs, SystemClock.nowMs() - startMs);
+        fastestMs = Math.min(fastestMs, nowMs.getAsLong() - startMs);
         requests++;
         offset += pending.size();
         pending.reset();

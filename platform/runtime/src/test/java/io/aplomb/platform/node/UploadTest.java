@@ -70,19 +70,15 @@ class UploadTest {
         List<Integer> sizes = new ArrayList<>();
         Operations machine =
                 new Operations()
-                        .onVoid(
-                                MachineClient.APPEND,
-                                chunk -> {
-                                    Thread.sleep(35); // the latency of the network
-                                    sizes.add(chunk.content().length());
-                                })
+                        .onVoid(MachineClient.APPEND, chunk -> sizes.add(chunk.content().length()))
                         .onVoid(MachineClient.UNPACK, _ -> {});
+        long requestMs = 40;
 
-        new MachineClient(machine.local(), "n2")
-                .upload(
-                        out -> out.write(new byte[5 * MEBIBYTE]),
+        new Upload(
+                        new MachineClient(machine.local(), "n2"),
                         new Artifact("app", "root", "digest", "app", true),
-                        _ -> {});
+                        () -> sizes.size() * requestMs)
+                .run(out -> out.write(new byte[5 * MEBIBYTE]), _ -> {});
 
         assertThat(sizes).hasSizeLessThan(16).allMatch(size -> size <= MEBIBYTE);
     }
