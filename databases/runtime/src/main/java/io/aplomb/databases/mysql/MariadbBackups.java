@@ -2,6 +2,7 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.OwnedTable;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import java.io.IOException;
@@ -186,6 +187,23 @@ public final class MariadbBackups implements BackupEngine {
             // A new set begins a new log, which must not seem to be behind the old one.
             return server.finish("SET GLOBAL gtid_slave_pos = ''");
         }
+    }
+
+    @Override
+    public TableRestore table(String name) throws IOException {
+        if (environment.set().isGalera()) {
+            return BackupEngine.super.table(name);
+        }
+        TableTransfer transfer =
+                new TableTransfer(environment, installation, OwnedTable.parse(name, environment));
+        boolean _ = transfer.existsLive();
+        return (work, data) -> {
+            try (RestoredServer server =
+                            new RestoredServer(installation, work, data, RESTORED_OPTIONS);
+                    Session copy = server.connect()) {
+                transfer.run(copy, new ScratchServer(installation, data).socket(), work);
+            }
+        };
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.OwnedTable;
 import io.aplomb.databases.server.TemporaryServer;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -231,14 +233,7 @@ public final class PostgresqlBackups implements BackupEngine {
         try (TemporaryServer server =
                 new TemporaryServer(account, command(work, data, replay), work)) {
             Recovered recovered;
-            try (Session session =
-                    server.await(
-                            () ->
-                                    Session.local(
-                                            work.resolve(".s.PGSQL.5432"),
-                                            Session.MONITOR,
-                                            Duration.ofMinutes(5)),
-                            Instance::isPermanent)) {
+            try (Session session = await(server, work)) {
                 requireEnd(session, replay);
                 recovered =
                         new Recovered(
@@ -247,16 +242,49 @@ public final class PostgresqlBackups implements BackupEngine {
                                                 "SELECT count(*) FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'")),
                                 Long.parseLong(session.text("SELECT at_ms FROM aplomb.heartbeat")));
             }
-            account.run(
-                    programsFor(data).program("pg_ctl"),
-                    "stop",
-                    "--no-wait",
-                    "--mode=fast",
-                    "--pgdata=" + data);
-            server.awaitShutdown();
+            shutDown(server, data);
             provideConfiguration(data);
             return recovered;
         }
+    }
+
+    private static Session await(TemporaryServer server, Path work)
+            throws IOException, InterruptedException {
+        return server.await(
+                () ->
+                        Session.local(
+                                work.resolve(".s.PGSQL.5432"),
+                                Session.MONITOR,
+                                Duration.ofMinutes(5)),
+                Instance::isPermanent);
+    }
+
+    private void shutDown(TemporaryServer server, Path data)
+            throws IOException, InterruptedException {
+        account.run(
+                programsFor(data).program("pg_ctl"),
+                "stop",
+                "--no-wait",
+                "--mode=fast",
+                "--pgdata=" + data);
+        server.awaitShutdown();
+    }
+
+    @Override
+    public TableRestore table(String name) throws IOException {
+        TableTransfer transfer =
+                new TableTransfer(environment, installation, OwnedTable.parse(name, environment));
+        boolean _ = transfer.existsLive();
+        return (work, data) -> {
+            Replay none = new Replay(List.of(), "", OptionalLong.empty());
+            try (TemporaryServer server =
+                    new TemporaryServer(account, command(work, data, none), work)) {
+                await(server, work).close();
+                transfer.dump(work);
+                shutDown(server, data);
+            }
+            transfer.load(work);
+        };
     }
 
     /**

@@ -8,6 +8,7 @@ import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
@@ -16,6 +17,7 @@ import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.HandOverCheck;
+import io.aplomb.databases.server.RecoveredCopy;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
@@ -191,6 +193,53 @@ final class PostgresqlObstaclesTest {
         set = original;
         primary.instance().install(false);
         follow(Member.Request.NONE);
+    }
+
+    @Test
+    void backupOfOneTable_isRestored_andNoOtherTableChanges() throws Exception {
+        try (Session app =
+                Session.asApplication(
+                        "127.0.0.11",
+                        set.settings().port(),
+                        new OwnedDatabase("app", "app", "app"),
+                        "secret")) {
+            app.rowsWithin(
+                    Polling.LIMIT,
+                    """
+                    CREATE TABLE "Posts" (id serial PRIMARY KEY, title text CHECK (session_user = 'app'));
+                    CREATE TABLE notes (id serial, post int REFERENCES "Posts" ON DELETE CASCADE DEFERRABLE INITIALLY DEFERRED);
+                    CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql
+                      AS 'BEGIN INSERT INTO public.notes (post) VALUES (NEW.id); RETURN NEW; END';
+                    CREATE TRIGGER note AFTER INSERT ON "Posts" FOR EACH ROW EXECUTE FUNCTION note();
+                    INSERT INTO "Posts" (title) VALUES ('été')
+                    """);
+            RecoveredCopy copy =
+                    RecoveredCopy.of(
+                            PostgresqlBackups.open(primary.environment()),
+                            primary.data().resolveSibling("work"));
+            String posts = "SELECT string_agg(id || title, ' ' ORDER BY id) FROM \"Posts\"";
+            String notes = "SELECT string_agg(id || ':' || post, ' ' ORDER BY id) FROM notes";
+            String insert = "INSERT INTO \"Posts\" (title) VALUES ('new')";
+            app.execute("UPDATE \"Posts\" SET title = 'lost'; " + insert);
+
+            assertThatThrownBy(() -> copy.restore("app.Posts"))
+                    .hasMessageContaining("notes_post_fkey");
+            assertThat(app.text(posts)).isEqualTo("1lost 2new");
+
+            app.execute("UPDATE notes SET post = 1");
+            copy.restore("app.Posts");
+            app.execute(insert);
+            assertThat(app.text(posts)).isEqualTo("1été 3new");
+            assertThat(app.text(notes)).isEqualTo("1:1 2:1 3:3");
+
+            for (String mistake : List.of("TRUNCATE notes RESTART IDENTITY", "DROP TABLE notes")) {
+                app.execute(mistake);
+                copy.restore("app.public.notes");
+                app.execute("INSERT INTO notes (post) VALUES (3)");
+                assertThat(app.text(notes)).matches("1:1 \\d+:3").doesNotContain(" 1:3");
+            }
+            app.execute("DROP TABLE notes, \"Posts\"; DROP FUNCTION note");
+        }
     }
 
     private void writeSegments(int count) throws IOException {

@@ -62,6 +62,14 @@ public interface BackupEngine {
      */
     record Recovered(long databases, long lastWriteMs) {}
 
+    /** The transfer of one table from a recovered copy to the running primary. */
+    interface TableRestore {
+        /**
+         * Creates the table or replaces its rows, completely or not at all. It may change the copy.
+         */
+        void run(Path work, Path data) throws IOException, InterruptedException;
+    }
+
     /** Returns the account under which the server runs. */
     SystemAccount account();
 
@@ -118,6 +126,17 @@ public interface BackupEngine {
      * down. The result can be the primary of a new set.
      */
     Recovered recover(Path work, Path data, Replay replay) throws IOException, InterruptedException;
+
+    /**
+     * Prepares the restore of one table, and changes nothing.
+     *
+     * @param name {@code DATABASE.TABLE}, or {@code DATABASE.SCHEMA.TABLE}
+     * @throws IOException if the engine or the live table does not allow it
+     */
+    default TableRestore table(String name) throws IOException {
+        throw new IOException(
+                "--table needs PostgreSQL, or MariaDB without Galera; restore with --into");
+    }
 
     /** Fails unless the set's server can run on a recovered copy. */
     default void requireCompatible(Path data) throws IOException {}

@@ -21,6 +21,7 @@ import java.util.Optional;
 final class RestoreCommand {
     private static final String NODES = "--machines";
     private static final String PATH = "--path";
+    private static final String TABLE = "--table";
     private static final String PASSWORD_SECRET = "password-secret";
 
     private final BackupCall call;
@@ -56,6 +57,9 @@ final class RestoreCommand {
             throw CommandFailure.because(
                     "--path applies only to a restore over a directory or a volume");
         }
+        if (call.arguments().has(TABLE)) {
+            checkTableOptions();
+        }
         if (into.isPresent()) {
             if (call.arguments().has(Arguments.CONFIRM) || call.arguments().has(NODES)) {
                 throw CommandFailure.because("--into excludes --confirm and --machines");
@@ -72,12 +76,16 @@ final class RestoreCommand {
                 .equals(Optional.of(source))) {
             throw CommandFailure.because(
                     "this restore would replace the live data of "
-                            + call.arguments().value(PATH).map(path -> path + " in ").orElse("")
+                            + call.arguments()
+                                    .value(PATH)
+                                    .or(() -> call.arguments().value(TABLE))
+                                    .map(part -> part + " in ")
+                                    .orElse("")
                             + source.label(),
                     "  to go on, add: --confirm " + source.label(),
                     "  to restore beside it, add: --into MACHINE:DIRECTORY");
         }
-        if (source instanceof Source.Database(String set)) {
+        if (source instanceof Source.Database(String set) && !call.arguments().has(TABLE)) {
             return call.finish(replaceDatabase(set));
         }
         if (call.arguments().has(NODES)) {
@@ -86,16 +94,35 @@ final class RestoreCommand {
         return call.finish(restore(call.reader(source), ""));
     }
 
+    private void checkTableOptions() throws CommandFailure {
+        if (!(source instanceof Source.Database)
+                || call.arguments().has("--into")
+                || call.arguments().has(NODES)) {
+            throw CommandFailure.because(
+                    "--table applies only to a restore over a database, without --machines");
+        }
+        if (timeMs == 0 && call.operand(1).isEmpty()) {
+            throw CommandFailure.because("--table needs a backup or --time");
+        }
+    }
+
+    /** Starts the restore of a path, of a table or of everything, and returns its task. */
+    private String start(String node, Request request) throws IOException {
+        Optional<String> path = call.arguments().value(PATH);
+        Optional<String> table = call.arguments().value(TABLE);
+        if (path.isPresent()) {
+            return call.local().peers().restorePath(node, request, Path.of(path.get()));
+        }
+        return table.isPresent()
+                ? call.local().peers().restoreTable(node, request, table.get())
+                : call.local().peers().start(node, request);
+    }
+
     private String restore(String node, String directory) throws CommandFailure, IOException {
         archiveLatest();
         Request request =
                 new Request(Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory);
-        Optional<Path> path = call.arguments().value(PATH).map(Path::of);
-        String result =
-                path.isEmpty()
-                        ? call.perform(node, request)
-                        : call.await(
-                                node, call.local().peers().restorePath(node, request, path.get()));
+        String result = call.await(node, start(node, request));
         call.local()
                 .node()
                 .eventSink()

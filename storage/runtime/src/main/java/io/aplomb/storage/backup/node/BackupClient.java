@@ -15,6 +15,8 @@ public record BackupClient(Transport transport) {
             new Operation<>("backups.start", Request.class, String.class);
     static final Operation<RestorePath, String> RESTORE_PATH =
             new Operation<>("backups.restore-path", RestorePath.class, String.class);
+    static final Operation<RestoreTable, String> RESTORE_TABLE =
+            new Operation<>("backups.restore-table", RestoreTable.class, String.class);
     static final Operation<String, TaskStatus> TASK =
             new Operation<>("backups.task", String.class, TaskStatus.class);
     static final Operation<Empty, TaskStatus[]> TASKS =
@@ -35,6 +37,8 @@ public record BackupClient(Transport transport) {
 
     record RestorePath(Request request, Path path) {}
 
+    record RestoreTable(Request request, String table) {}
+
     record InstallFile(String name, String text) {}
 
     record ReplaceData(String job, boolean restored) {}
@@ -50,6 +54,11 @@ public record BackupClient(Transport transport) {
      */
     public String restorePath(String node, Request request, Path path) throws IOException {
         return transport.call(node, RESTORE_PATH, new RestorePath(request, path));
+    }
+
+    /** Like {@link #restorePath}, for one table. The node must be the primary's. */
+    public String restoreTable(String node, Request request, String table) throws IOException {
+        return transport.call(node, RESTORE_TABLE, new RestoreTable(request, table));
     }
 
     /** Returns the state of a task, after waiting a few seconds for its end. */

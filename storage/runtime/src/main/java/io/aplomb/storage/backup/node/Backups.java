@@ -66,6 +66,9 @@ public final class Backups implements AutoCloseable {
                 .on(
                         BackupClient.RESTORE_PATH,
                         restore -> restorePath(local(), restore.request(), restore.path()))
+                .on(
+                        BackupClient.RESTORE_TABLE,
+                        restore -> restoreTable(local(), restore.request(), restore.table()))
                 .on(BackupClient.TASK, id -> awaitProgress(tasks().find(id)))
                 .on(
                         BackupClient.TASKS,
@@ -109,6 +112,11 @@ public final class Backups implements AutoCloseable {
 
     private String restorePath(NodeContext here, Request request, Path path) {
         Runs.Body<String> body = context -> new Restoration(context).restorePath(request, path);
+        return tasks.start(request, task -> runs.execute(here, task, request, body)).id();
+    }
+
+    private String restoreTable(NodeContext here, Request request, String table) {
+        Runs.Body<String> body = context -> new Restoration(context).restoreTable(request, table);
         return tasks.start(request, task -> runs.execute(here, task, request, body)).id();
     }
 

@@ -139,6 +139,29 @@ record Restoration(RunContext context) {
         }
     }
 
+    /** Recovers a backup in a scratch directory, and copies one table to the local primary. */
+    String restoreTable(Request request, String name) throws IOException, InterruptedException {
+        Backup backup = choose(context.job(), request);
+        BackupEngine engine = RunContext.engine(context.local(), context.job());
+        BackupEngine.TableRestore table = engine.table(name);
+        Recovery recovery =
+                new Recovery(engine, backup, request.backup().isEmpty(), request.targetMs());
+        try (ScratchDirectory scratch = context.scratch()) {
+            Path work = scratch.share(engine.account());
+            Path data = work.resolve("data");
+            String contents = recover(recovery, scratch, work, data);
+            context.task().step("copying the table " + name);
+            SpaceGuard.Work copy =
+                    () -> {
+                        table.run(work, data);
+                        return "the table %s is restored from backup %s: %s"
+                                .formatted(name, backup.snapshot(), contents);
+                    };
+            ScratchDirectory.requireSpace(engine.dataDirectory(), 0);
+            return SpaceGuard.run(work, () -> SpaceGuard.run(engine.dataDirectory(), copy));
+        }
+    }
+
     private static Backup choose(Job job, Request request) throws IOException {
         if (!request.backup().isEmpty()) {
             return job.find(request.backup())
