@@ -3,6 +3,7 @@ package io.aplomb.databases.admin;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ServerParameters;
 import io.aplomb.databases.node.SetStore;
@@ -60,9 +61,13 @@ record ParameterChange(LocalDatabaseAdmin admin, SetStore store) {
         restartReplicas();
         ReplicaSet set = store.set();
         if (!set.isPassive() && needsRestart(set.primary())) {
-            admin.progress("switching over from " + set.primary());
-            admin.switchOverToBest(store);
-            restartReplicas();
+            if (set.replicas().isEmpty()) {
+                restartOnlyServer(set);
+            } else {
+                admin.progress("switching over from " + set.primary());
+                admin.switchOverToBest(store);
+                restartReplicas();
+            }
         }
         // Every server has read the resets, so they can be forgotten.
         LocalDatabaseAdmin.commit(store, new Change.SetParameters(values));
@@ -90,6 +95,16 @@ record ParameterChange(LocalDatabaseAdmin admin, SetStore store) {
         Map<String, String> all = new HashMap<>(wanted);
         store.set().settings().parameters().keySet().forEach(name -> all.putIfAbsent(name, ""));
         LocalDatabaseAdmin.commit(store, new Change.SetParameters(all));
+    }
+
+    private void restartOnlyServer(ReplicaSet set)
+            throws CommandFailure, IOException, InterruptedException {
+        admin.progress("restarting %s, which is the only server".formatted(set.primary()));
+        admin.resources().run("resource", "restart", set.name() + "-clone");
+        admin.await(
+                store,
+                RELOAD_LIMIT,
+                now -> now.epoch() > set.epoch() && now.phase() instanceof Phase.Serving);
     }
 
     private void restartReplicas() throws CommandFailure, IOException, InterruptedException {

@@ -59,7 +59,7 @@ final class SetCreation {
         this.replace = replace;
         this.cluster = admin.tool().cluster().committedState();
         Settings given = settings();
-        this.nodes = nodes();
+        this.nodes = nodes(given);
         this.settings =
                 given.engine() == Engine.GALERA
                         ? GaleraSetup.withArbitrator(given, nodes, cluster)
@@ -106,10 +106,14 @@ final class SetCreation {
         return value;
     }
 
-    private List<String> nodes() throws CommandFailure, InterruptedException {
+    private List<String> nodes(Settings given) throws CommandFailure, InterruptedException {
         List<String> names = spec.nodes();
         admin.resources().requireOnline(names);
-        if (names.size() < 2 || Set.copyOf(names).size() != names.size()) {
+        boolean mayBeAlone =
+                cluster.membership().members().size() == 1
+                        && given.engine() != Engine.GALERA
+                        && !given.blocksWithoutReplica();
+        if (names.size() < (mayBeAlone ? 1 : 2) || Set.copyOf(names).size() != names.size()) {
             throw CommandFailure.because("--machines takes two or more different nodes");
         }
         return names;
@@ -318,7 +322,7 @@ final class SetCreation {
 
     private Outcome create(ReplicaSet set)
             throws CommandFailure, IOException, InterruptedException {
-        if (cluster.membership().voters() < 3) {
+        if (nodes.size() > 1 && cluster.membership().voters() < 3) {
             admin.progress(
                     "Warning: with two voters, the loss of a machine needs a fence device or an"
                             + " operator; add a witness: aplomb quorum witness add HOST");

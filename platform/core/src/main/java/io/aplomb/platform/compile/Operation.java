@@ -130,6 +130,9 @@ public sealed interface Operation {
 
         @Override
         public String description() {
+            if (change.isAddition()) {
+                return "extend the shared files to " + change.node();
+            }
             return change.former().equals(change.node())
                     ? "restore the shared files on " + change.node()
                     : "move the shared files from %s to %s"

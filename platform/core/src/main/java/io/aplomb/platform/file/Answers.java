@@ -23,7 +23,7 @@ public record Answers(
     /** The answer in place of an address, if another balancer or the DNS leads to the machines. */
     public static final String EXTERNAL = "external";
 
-    /** The number of machines that shared files need, and the most that store them. */
+    /** The number of machines that replicated files need, and the most that store them. */
     public static final int FILE_SERVERS = 3;
 
     /** Returns the platform file. It may have errors, which {@link PlatformReader} finds. */

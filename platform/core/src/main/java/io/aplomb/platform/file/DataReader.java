@@ -17,7 +17,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
         Engine engine = value.text("engine").flatMap(Engine::of).orElse(Engine.POSTGRESQL);
         List<String> on = machines.nodes(value, "on");
         if (on.size() == 1) {
-            yaml.error(value.at("on"), "a replicated database needs two servers", "add a machine");
+            checkOnlyServer(value, engine);
         }
         for (Option option : Option.values()) {
             Optional.ofNullable(value.children("options").get(option.label()))
@@ -47,6 +47,19 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 moveSessions);
     }
 
+    private void checkOnlyServer(Value value, Engine engine) {
+        if (!machines.isOneMachine()) {
+            yaml.error(value.at("on"), "a replicated database needs two servers", "add a machine");
+        } else if (engine == Engine.GALERA) {
+            yaml.error(value.at("engine"), "Galera needs two servers", "use mariadb");
+        } else if ("block".equals(value.pairs("options").get("on-last-replica-lost"))) {
+            yaml.error(
+                    value.at("options"),
+                    "with one server, on-last-replica-lost=block would accept no write",
+                    "remove it");
+        }
+    }
+
     private void check(Option option, Value given, Engine engine) {
         option.problem(given.text()).ifPresent(problem -> yaml.error(given.at(), problem));
         if (!option.appliesTo(engine)) {
@@ -68,7 +81,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
 
     List<String> fileServers(Value parent, String key) {
         List<String> on = machines.nodes(parent, key);
-        if (on.size() == 1 || on.size() > 3) {
+        if ((on.size() == 1 && !machines.isOneMachine()) || on.size() > 3) {
             yaml.error(
                     parent.at(key),
                     "shared files need two or three servers",

@@ -384,7 +384,7 @@ final class Grammar {
                     required(
                             "on",
                             MACHINES,
-                            "Two or more servers. The first keeps its data, and is the first primary."),
+                            "Two or more servers, or the only machine. The first keeps its data, and is the first primary."),
                     optional(
                             "name",
                             DATABASE_NAME,
@@ -412,7 +412,10 @@ final class Grammar {
 
     private static final Section FILES =
             new Section(
-                    required("on", MACHINES, "Two or three GlusterFS servers. Two need a witness."),
+                    required(
+                            "on",
+                            MACHINES,
+                            "Two or three GlusterFS servers, or the only machine. Two need a witness."),
                     required(
                             "mount",
                             PATH,

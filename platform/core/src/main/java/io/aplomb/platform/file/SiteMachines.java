@@ -55,6 +55,10 @@ final class SiteMachines {
         return addresses;
     }
 
+    boolean isOneMachine() {
+        return names.size() == 1;
+    }
+
     Optional<String> witness() {
         return witness;
     }

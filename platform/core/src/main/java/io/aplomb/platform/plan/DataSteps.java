@@ -252,6 +252,11 @@ record DataSteps(Draft draft) {
                         .distinct()
                         .filter(each -> !database.on().contains(each) && !draft.lost.contains(each))
                         .toList();
+        if (database.on().size() == 1 && !removed.isEmpty() && !platform().isRecoverySite()) {
+            draft.obstacles.add(
+                    "the database would keep no second copy while %s leaves; rebuild the platform from its backups"
+                            .formatted(String.join(", ", removed)));
+        }
         removed.forEach(
                 each -> draft.changes.add(new Step.Perform(new Operation.RemoveReplica(each))));
         return !added.isEmpty()

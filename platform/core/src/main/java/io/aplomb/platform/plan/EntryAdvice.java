@@ -18,6 +18,9 @@ public final class EntryAdvice {
     public static List<String> of(Platform platform) {
         Entry entry = platform.entry();
         String machines = String.join(", ", entry.on());
+        if (entry.external() && platform.machines().size() == 1) {
+            return List.of("the DNS must lead the clients to " + machines);
+        }
         if (entry.external()) {
             return List.of(
                     "no address moves; your balancer or DNS must lead the clients to " + machines,

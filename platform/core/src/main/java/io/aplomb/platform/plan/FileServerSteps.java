@@ -37,6 +37,9 @@ record FileServerSteps(Draft draft, SharedFiles files) {
         List<BrickStatus> bricks =
                 bricks(draft.observed).stream().filter(each -> each.set() == 1).toList();
         List<String> known = bricks.stream().map(BrickStatus::node).toList();
+        if (!checkSize(known, wanted)) {
+            return;
+        }
         // Both lists end with the arbiter, so that a copy replaces a copy wherever it can.
         Iterator<String> leaving = known.stream().filter(each -> !wanted.contains(each)).iterator();
         List<ServerChange> changes = new ArrayList<>();
@@ -46,7 +49,8 @@ record FileServerSteps(Draft draft, SharedFiles files) {
             } else if (!known.contains(node)
                     || draft.replaced.contains(node)
                     || interrupted(node).isPresent()) {
-                changes.add(change(interrupted(node).orElse(node), node));
+                changes.add(
+                        change(interrupted(node).orElse(known.contains(node) ? node : ""), node));
             }
         }
         // A working brick can be given up only once all others work.
@@ -71,6 +75,29 @@ record FileServerSteps(Draft draft, SharedFiles files) {
                                 draft.notes.add(
                                         "%1$s lacks its copy of the shared files; mount its disk, and if that is a new one, run: aplomb machine replace %1$s"
                                                 .formatted(each)));
+    }
+
+    /**
+     * Returns whether the volume can get the wanted servers, and announces the pause if it has one.
+     */
+    private boolean checkSize(List<String> known, List<String> wanted) {
+        if (wanted.size() == 1 && known.size() > 1) {
+            draft.obstacles.add(
+                    "the shared files cannot return to one server; rebuild the platform from its backups");
+            return false;
+        }
+        if (known.size() == 1 && !files.on().containsAll(known)) {
+            draft.obstacles.add(
+                    "%s has the only copy of the shared files; keep it in 'on' until the others have theirs"
+                            .formatted(known.getFirst()));
+            return false;
+        }
+        if (known.size() == 1 && wanted.size() > 1) {
+            draft.confirm(
+                    "pause",
+                    "the applications stop for about half a minute when the shared files get their second server");
+        }
+        return true;
     }
 
     /** Returns the former server of a change to a node that has begun and not ended. */

@@ -17,6 +17,20 @@ public final class SinglePoints {
     /** Returns one sentence for each, with its remedy. */
     public static List<String> of(Platform platform) {
         List<String> found = new ArrayList<>();
+        if (platform.machines().size() == 1 && platform.link().isEmpty()) {
+            found.add(
+                    "%s: it is the only machine, so nothing fails over; for high availability, add two machines"
+                            .formatted(platform.nodes().getFirst()));
+            addBackups(found, platform);
+            platform.backups()
+                    .map(Backups::location)
+                    .filter(location -> location.startsWith("/"))
+                    .map(
+                            "%s: the backups are lost with the machine, unless this directory is mounted from another"
+                                    ::formatted)
+                    .ifPresent(found::add);
+            return found;
+        }
         if (platform.machines().size() < MIN_VOTERS) {
             found.add(
                     "any machine: with fewer than three votes, nothing takes over from a lost one; add a 'witness'");
@@ -64,7 +78,9 @@ public final class SinglePoints {
                 && platform.backups().isEmpty()
                 && (platform.database().isPresent() || platform.files().isPresent())) {
             found.add(
-                    "deleted data cannot be restored, because the replicas copy a deletion at once; add 'backups'");
+                    platform.machines().size() == 1
+                            ? "the data has no other copy; add 'backups'"
+                            : "deleted data cannot be restored, because the replicas copy a deletion at once; add 'backups'");
         }
         if (platform.entry().external()
                 && platform.entry().clients().trustedProxies().isEmpty()

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** The command {@code aplomb init}. It never replaces a file. Not thread-safe. */
 final class InitCommand {
-    private static final List<String> TEMPLATES = List.of("small", "full");
+    private static final List<String> TEMPLATES = List.of("one", "small", "full");
 
     /** After this many invalid answers to a question, the input is not coming from a person. */
     private static final int MAX_ATTEMPTS = 5;
@@ -83,7 +83,7 @@ final class InitCommand {
         Map<String, String> machines = new LinkedHashMap<>();
         String listed =
                 ask(
-                        "The machines, as HOSTNAME=ADDRESS ... (of three, the last only votes)",
+                        "The machines, as HOSTNAME=ADDRESS ... (one is enough to begin; of three, the last only votes)",
                         "",
                         "%1$s([\\s,]+%1$s)*".formatted(MACHINE));
         for (String each : listed.split("[\\s,]+", -1)) {
@@ -93,7 +93,7 @@ final class InitCommand {
         String address =
                 ask(
                         "A free address on their network, for the clients; for rented machines, external",
-                        "",
+                        machines.size() == 1 ? Answers.EXTERNAL : "",
                         "[0-9A-Fa-f:.]+(/[0-9]+)?|" + Answers.EXTERNAL);
         List<String> application = askApplication();
         String engine =
@@ -102,7 +102,7 @@ final class InitCommand {
                         "postgresql",
                         "postgresql|mariadb|galera|none");
         boolean sharedFiles =
-                machines.size() >= Answers.FILE_SERVERS
+                (machines.size() == 1 || machines.size() >= Answers.FILE_SERVERS)
                         && ask(
                                         "Shared files, such as uploads, on the machines' root disks: yes or no",
                                         "no",

@@ -98,6 +98,10 @@ final class MaintainCommand {
             }
             machines.add(each.name());
         }
+        if (machines.size() == 1) {
+            throw new IOException(
+                    "no other machine could serve meanwhile; run the command yourself, or add two machines");
+        }
         if (machines.size() < (reboot ? 3 : 2)) {
             throw new IOException(
                     "the cluster would have no quorum without one of its machines; add a witness");

@@ -105,6 +105,7 @@ class ExamplesTest {
     @Test
     void fullTemplate_compilesAsRecorded() throws IOException {
         check("template-full", InitCommand.template("full"));
+        check("template-one", InitCommand.template("one"));
     }
 
     @Test

@@ -43,7 +43,7 @@ public record Definition(
 
     /** Returns whether a self-heal daemon runs on each server, and is connected to each brick. */
     public boolean healsItself() {
-        return isOn("cluster.self-heal-daemon", "on");
+        return replicas > 1 && isOn("cluster.self-heal-daemon", "on");
     }
 
     /** Returns whether the bricks accept only TLS connections with a trusted certificate. */
@@ -73,8 +73,9 @@ public record Definition(
 
     /** Returns whether both sides of a partition could accept writes. */
     boolean allowsTwoWriters() {
-        return quorumType().equals("none")
-                || (quorumType().equals("fixed") && 2 * quorumCount() <= replicas);
+        return replicas > 1
+                && (quorumType().equals("none")
+                        || (quorumType().equals("fixed") && 2 * quorumCount() <= replicas));
     }
 
     private String quorumType() {

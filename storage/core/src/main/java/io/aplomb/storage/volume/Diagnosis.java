@@ -98,7 +98,8 @@ public final class Diagnosis {
         String set =
                 definition.hasArbiter()
                         ? (definition.replicas() - 1) + " copies and an arbiter"
-                        : definition.replicas() + " copies";
+                        : definition.replicas()
+                                + (definition.replicas() == 1 ? " copy" : " copies");
         return definition.sets().size() == 1 ? set : definition.sets().size() + " sets of " + set;
     }
 

@@ -50,7 +50,7 @@ public final class Safety {
         if (!volume.options().getOrDefault(FAVORITE_CHILD, "none").equals("none")) {
             missing.put(FAVORITE_CHILD, "none");
         }
-        if (!volume.healsItself()) {
+        if (volume.replicas() > 1 && !volume.healsItself()) {
             missing.put("cluster.self-heal-daemon", "on");
         }
         if (volume.isOn(WRITE_BEHIND, "on")) {

@@ -131,7 +131,9 @@ public record MountPoint(Path directory) {
                     hosts.getFirst() + ":/" + volume,
                     directory.toString(),
                     "-o",
-                    "nosuid,nodev,%s,backup-volfile-servers=%s".formatted(NO_META, others));
+                    "nosuid,nodev,"
+                            + NO_META
+                            + (others.isEmpty() ? "" : ",backup-volfile-servers=" + others));
         } catch (IOException failed) {
             String reason =
                     GlusterLog.ofMount(directory)

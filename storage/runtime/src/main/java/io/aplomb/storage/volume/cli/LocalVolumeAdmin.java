@@ -106,6 +106,11 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
     private Optional<String> arbiter(VolumeSpec spec, List<String> nodes) throws CommandFailure {
         Optional<String> named = spec.arbiter();
         boolean declined = spec.noArbiter();
+        if (nodes.size() == 1
+                && named.isEmpty()
+                && call.state().membership().members().size() == 1) {
+            return Optional.empty();
+        }
         if (nodes.size() < 2 || nodes.size() > 3) {
             throw CommandFailure.because(
                     "--machines takes two or three nodes; add more with aplomb volume grow");
@@ -184,7 +189,9 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         Map<String, String> servers = bricks.formPool(List.of(), true);
         Gluster gluster = call.peers().gluster(spec.nodes().getFirst());
         call.progress("creating the volume");
-        if (!begun) {
+        if (!begun && spec.nodes().size() == 1) {
+            gluster.change("create", name, bricks.arguments());
+        } else if (!begun) {
             gluster.change(
                     "create",
                     name,

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *       one server for each address. Its bricks are then reset, as after the loss of a disk.
  *   <li>At another address, it joins the pool, and each brick is replaced.
  *   <li>To exchange a copy for an arbiter or the reverse, one brick is removed, and one is added.
+ *   <li>A volume of one brick grows by one brick at a time. Only the second interrupts the clients.
  * </ul>
  */
 record ServerReplacement(VolumeCall call, String name, ServerChange change) {
@@ -34,6 +35,9 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
     private static final Duration HEAL_LIMIT = Duration.ofMinutes(1);
 
     private static final long PAUSE_MS = 2_000;
+
+    /** By default, two bricks need no quorum, and could diverge. */
+    private static final Map<String, String> QUORUM = Map.of("cluster.quorum-type", "auto");
 
     static void requireCompleteWithout(VolumeCall call, String name, String node)
             throws CommandFailure, IOException, InterruptedException {
@@ -75,6 +79,9 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
 
     void run() throws CommandFailure, IOException, InterruptedException {
         Member member = call.member(change.node());
+        if (change.isAddition()) {
+            ensureSecondCopy();
+        }
         Volume volume = current();
         List<Brick> bricks =
                 Stream.of(change.former(), change.node())
@@ -95,6 +102,37 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
         detachFormerServers();
         call.await(ClientResources.LIMIT, this::offlineBrick);
         HealCommands.awaitHealed(call, name);
+    }
+
+    /**
+     * Gives a volume of one brick a second one, or finishes that. The mounts stop meanwhile,
+     * because a client that still has the former definition would write to the first brick without
+     * recording that the second lacks the change.
+     */
+    private void ensureSecondCopy() throws CommandFailure, IOException, InterruptedException {
+        int replicas = current().definition().replicas();
+        if (replicas > 2) {
+            return;
+        }
+        List<String> clients = ClientResources.of(call, name);
+        try {
+            if (replicas == 1) {
+                NewBricks second = new NewBricks(call, name);
+                second.addCopies(List.of(change.node()), change.disk(), change.rootDisk());
+                prepare(second);
+                call.progress("unmounting the volume, to add a brick on " + change.node());
+                for (String resource : clients) {
+                    call.pcs("resource disable %s-clone --wait".formatted(resource));
+                }
+                gluster().change("add-brick", name, second.arguments("replica", "2"));
+            }
+            gluster().set(name, QUORUM);
+            current();
+        } finally {
+            for (String resource : clients) {
+                call.pcs("resource enable %s-clone".formatted(resource));
+            }
+        }
     }
 
     /** Returns the nodes that keep their bricks. */
@@ -198,8 +236,7 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
         prepare(successor);
         for (Brick each : bricks) {
             call.progress("removing the brick %s:%s".formatted(volume.node(each), each.path()));
-            // By default, two bricks need no quorum, and could diverge.
-            gluster().set(name, Map.of("cluster.quorum-type", "auto"));
+            gluster().set(name, QUORUM);
             gluster().change("remove-brick", name, List.of("replica", "2", each.name(), "force"));
         }
         call.progress("adding a brick on " + member.name());

@@ -161,7 +161,6 @@ final class Supervisor {
         boolean needsHealDaemon =
                 !resting
                         && volume.definition().healsItself()
-                        && volume.definition().replicas() > 1
                         && volume.bricksOn(self).stream()
                                 .anyMatch(brick -> volume.report(brick).isOnline());
         if (needsHealDaemon) {

@@ -1,0 +1,12 @@
+# An application with its database and its files on one machine. Nothing fails over until you add two more.
+name: portal
+machines: {node1: 192.0.2.11}   # as uname -n prints it
+entry: {external: true}         # the DNS leads the clients to the machine
+applications:
+  web:
+    on: [node1]
+    files: web                  # a directory beside this file, which is copied to the machine
+    command: python3 server.py  # runs in that directory, and listens on $PORT
+    health: /health
+database: {engine: postgresql, on: [node1]}
+files: {on: [node1], disk: /srv/bricks, root-disk: true, mount: /srv/shared}
