@@ -2,7 +2,6 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Immutable description of what a platform file's cluster must serve, with the faults that its
@@ -58,24 +57,38 @@ public record ServiceOverview(
         /** Returns whether a backend has one of the instances, whatever the backend's name is. */
         public boolean isServedBy(ProxyStatus.BackendStatus backend) {
             return backend.servers().stream()
-                    .anyMatch(server -> instanceAt(server.address()).isPresent());
-        }
-
-        /** Returns the instance that has an address. */
-        public Optional<ServedInstance> instanceAt(String address) {
-            return instances.stream()
-                    .filter(instance -> instance.address().equals(address))
-                    .findFirst();
+                    .anyMatch(
+                            server ->
+                                    instances.stream()
+                                            .anyMatch(instance -> instance.isBehind(server)));
         }
     }
 
     /**
      * An instance of an application.
      *
-     * @param machine empty if the instance moves with the entry address
+     * @param machine empty if the instance moves between machines
      * @param address the address and the port, as a balancer shows them
      */
-    public record ServedInstance(String resource, String machine, String address) {}
+    public record ServedInstance(String resource, String machine, String address) {
+        /**
+         * Returns the name that identifies an instance's server if that has another address, or one
+         * that changes.
+         */
+        public static String serverName(String resource, int port) {
+            return resource + ":" + port;
+        }
+
+        /**
+         * Returns whether a balancer's server has the instance's address or its {@link
+         * #serverName}.
+         */
+        public boolean isBehind(ProxyStatus.ServerStatus server) {
+            return server.address().equals(address)
+                    || (server.name().startsWith(resource + ":")
+                            && address.endsWith(server.name().substring(resource.length())));
+        }
+    }
 
     /**
      * A fault that several consecutive measurements have shown.

@@ -87,8 +87,7 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
         List<View> views = new ArrayList<>();
         for (Facts.Backend backend : facts.backends()) {
             for (ServerStatus server : backend.status().servers()) {
-                if (server.address().equals(instance.address())
-                        && !facts.isLost(backend.machine())) {
+                if (instance.isBehind(server) && !facts.isLost(backend.machine())) {
                     views.add(new View(backend.machine(), server));
                 }
             }

@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.api.platform.ServiceOverview.ServedInstance;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.http.ForwardingFields;
 import io.aplomb.platform.model.Application;
@@ -76,6 +77,16 @@ record BalancerText(Platform platform) {
     private static final String COMPRESSION_MEMORY = "maxzlibmem 64";
 
     private static final String EJECTION = "option outlier-ejection relative";
+
+    /** Requests wait for a single instance while it starts on another machine. */
+    static final String SINGLE_HOLD = "option hold 30s";
+
+    /** Returns the line of a server that follows a single instance to its machine. */
+    static String singleServer(Application application, int port) {
+        String id = Instance.singleId(application.name());
+        return "server %s %s.started.aplomb:%d"
+                .formatted(ServedInstance.serverName(id, application.port()), id, port);
+    }
 
     static String endpoint(IpAddress address, int port) {
         return (address.v6() ? "[" + address + "]" : address.toString()) + ":" + port;
@@ -257,8 +268,12 @@ record BalancerText(Platform platform) {
     private List<String> backend(Application application) {
         Application.Routing routing = application.routing();
         List<String> lines =
-                new ArrayList<>(List.of("balance roundrobin", "option hold 10s", EJECTION));
+                new ArrayList<>(
+                        application.single()
+                                ? List.of(SINGLE_HOLD)
+                                : List.of("balance roundrobin", "option hold 10s", EJECTION));
         routing.sessionCookie()
+                .filter(_ -> !application.single())
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
         lines.addAll(requestRules(application));
         if (platform.entry().cache()) {
@@ -277,6 +292,10 @@ record BalancerText(Platform platform) {
         lines.add(request.toString());
         lines.add(
                 checks(health.intervalS()) + health.port().map(port -> " port " + port).orElse(""));
+        if (application.single()) {
+            lines.add(singleServer(application, application.port()));
+            return lines;
+        }
         for (String machine : application.on()) {
             application.ports().forEach(port -> lines.add(server(application, machine, port)));
         }

@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.api.platform.ServiceOverview.ServedInstance;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import java.net.URI;
@@ -12,8 +13,9 @@ import java.util.TreeMap;
  * One process of an application. Its resource carries these values as meta attributes, so the
  * cluster's configuration is enough to drain, check or restore an earlier version.
  *
- * @param machine empty if it moves with the entry address
- * @param health the address at which it gets requests, with the path of its health check
+ * @param machine empty if it is single, or moves with the entry address
+ * @param health the address at which it gets requests, with the path of its health check. A single
+ *     instance has the loopback address, at which its machine checks it
  */
 public record Instance(
         Definition definition, String application, String machine, URI health, int startTimeoutS) {
@@ -52,6 +54,22 @@ public record Instance(
                 meta.getOrDefault(MACHINE, ""),
                 URI.create(meta.getOrDefault(HEALTH, "")),
                 Integer.parseInt(meta.getOrDefault(START_TIMEOUT, "0")));
+    }
+
+    static String singleId(String application) {
+        return application + "-single";
+    }
+
+    /** Returns whether it is its application's only instance, which the balancers follow. */
+    public boolean isSingle() {
+        return machine.isEmpty() && id().equals(singleId(application));
+    }
+
+    /** Returns it as the status describes it. */
+    public ServedInstance served() {
+        boolean confined = isSingle() && definition.machines().size() == 1;
+        return new ServedInstance(
+                id(), confined ? definition.machines().getFirst() : machine, health.getAuthority());
     }
 
     /** Returns the name of its resource. */
@@ -113,10 +131,5 @@ public record Instance(
     /** Returns the port on which it listens. */
     public int port() {
         return health.getPort();
-    }
-
-    /** Returns whether a balancer's server with this address is the instance. */
-    public boolean hasAddress(String server) {
-        return server.equals(health.getAuthority());
     }
 }

@@ -181,8 +181,15 @@ record Resources(Platform platform, LocalFiles files) {
                 scripts.add(floating(application));
                 continue;
             }
+            if (application.single()) {
+                scripts.add(single(application));
+            }
             for (String machine : application.on()) {
-                application.ports().forEach(port -> scripts.add(fixed(application, machine, port)));
+                if (!application.single()) {
+                    application
+                            .ports()
+                            .forEach(port -> scripts.add(fixed(application, machine, port)));
+                }
                 application
                         .deployment()
                         .staticFiles()
@@ -198,6 +205,23 @@ record Resources(Platform platform, LocalFiles files) {
                 create(id, application, List.of(machine), platform.address(machine), port);
         create.add(Instance.MACHINE + "=" + machine);
         return placed(id, create, List.of(machine));
+    }
+
+    /**
+     * The name has no port, so that an instance on another port starts only after the old one
+     * stops.
+     */
+    private Script single(Application application) {
+        String id = Instance.singleId(application.name());
+        List<String> create =
+                create(
+                        id,
+                        application,
+                        application.on(),
+                        IpAddress.LOOPBACK_V4,
+                        application.port());
+        create.addAll(List.of("resource-stickiness=100", "migration-threshold=3"));
+        return placed(id, create, application.on());
     }
 
     private Script fileServer(
@@ -360,7 +384,7 @@ record Resources(Platform platform, LocalFiles files) {
                                         application,
                                         machines,
                                         port,
-                                        platform.entry().balanced())
+                                        platform.entry().balanced() && !application.single())
                                 .arguments(id),
                         BalancerText.endpoint(address, port) + health.path());
         health.port().ifPresent(other -> command.add(Instance.HEALTH_PORT + "=" + other));

@@ -180,7 +180,8 @@ public record Fault(Kind kind, String subject) {
             faults.addAll(on(platform.nodes(), kind, servers));
         }
         if (platform.entry().balanced()) {
-            desired.instances()
+            desired.instances().stream()
+                    .filter(instance -> !instance.isSingle())
                     .forEach(each -> faults.add(new Fault(Kind.FAILING_INSTANCE, each.id())));
             faults.add(new Fault(Kind.HUNG_BALANCER, ACTIVE_BALANCER));
         }

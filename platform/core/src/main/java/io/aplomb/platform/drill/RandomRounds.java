@@ -236,6 +236,10 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
                 .ifPresent(it -> faults.addAll(server("the database", it.on(), it.port())));
         faults.addAll(server("the balancer", platform.entry().balancers(), Entry.HTTP_PORT));
         for (Application each : platform.applications()) {
+            if (each.single()) {
+                // Its machine is not known when the rounds are drawn.
+                continue;
+            }
             faults.addAll(server(each.name(), each.on(), each.port()));
             if (platform.entry().balanced()) {
                 faults.addAll(on(each.on(), Kind.FAIL_REQUESTS, each.name(), each.port()));

@@ -57,6 +57,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 database(usualDatabase),
                 port,
                 instances,
+                single(instances),
                 new RoutingReader(yaml, value).read(path, port, instances),
                 value.count("start-timeout", 120),
                 new DeploymentReader(yaml, value).read(port));
@@ -90,6 +91,20 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                         key ->
                                 allowOnlyWith(
                                         kind, key, "tomcat", "command", "php", "image", "agent"));
+    }
+
+    private boolean single(int instances) {
+        boolean single = value.flag("single", false);
+        if (single) {
+            new EntryReader(yaml, value).exclude("'single'", "spare");
+        }
+        if (single && instances > 1) {
+            yaml.error(
+                    value.at("single"),
+                    "'single' excludes several instances",
+                    "remove 'instances'");
+        }
+        return single;
     }
 
     private Account account() {

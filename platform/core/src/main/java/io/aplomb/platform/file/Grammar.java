@@ -367,6 +367,10 @@ final class Grammar {
                             WORD,
                             "The cookie that keeps a client on one instance. Default: JSESSIONID for Tomcat."),
                     optional(
+                            "single",
+                            new Flag(),
+                            "Runs one instance in the cluster, which moves if its machine fails. Default: false."),
+                    optional(
                             "spare",
                             MACHINES,
                             "Those of its machines that get requests only while all others are down."),

@@ -60,6 +60,9 @@ record RoutingReader(YamlReader yaml, Value application) {
     /** Reports the keys that the entry cannot honor, and redirects that conflict with others. */
     void check(Platform platform) {
         Entry entry = platform.entry();
+        if (!entry.balanced()) {
+            exclude(application, "'balancer: false'", "single");
+        }
         if (!entry.balanced() || entry.haproxy().isPresent()) {
             String reason = entry.balanced() ? "your own 'haproxy'" : "'balancer: false'";
             exclude(application, reason, "redirects", "timeout", "deny", "restrict", "compress");

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param database the database that it uses; empty if the platform has none, and for a service
  * @param port the port of the first instance on each machine; the others use the next ones
  * @param instances the number of instances on each machine
+ * @param single whether the cluster runs only one instance, on any of its machines
  * @param startTimeoutS the time in which a new instance must pass its health check
  */
 public record Application(
@@ -25,6 +26,7 @@ public record Application(
         Optional<String> database,
         int port,
         int instances,
+        boolean single,
         Routing routing,
         int startTimeoutS,
         Deployment deployment) {
@@ -123,6 +125,7 @@ public record Application(
                 database,
                 port,
                 instances,
+                single,
                 routing,
                 startTimeoutS,
                 parts);

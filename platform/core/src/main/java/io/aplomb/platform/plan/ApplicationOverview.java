@@ -5,7 +5,6 @@ import io.aplomb.api.platform.ApplicationStatus.JobStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
-import io.aplomb.api.platform.ServiceOverview.ServedInstance;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
@@ -83,14 +82,7 @@ public record ApplicationOverview(
                                         !history.of(name).isEmpty(),
                                         maintenance.applications().contains(name),
                                         instances.getFirst().database().orElse(""),
-                                        instances.stream()
-                                                .map(ApplicationOverview::served)
-                                                .toList())));
+                                        instances.stream().map(Instance::served).toList())));
         return served;
-    }
-
-    private static ServedInstance served(Instance instance) {
-        return new ServedInstance(
-                instance.id(), instance.machine(), instance.health().getAuthority());
     }
 }

@@ -124,7 +124,7 @@ record ClientAccess(Draft draft) {
         Set<Integer> ports = new TreeSet<>();
         files.forEach(each -> ports.addAll(each.ports()));
         instances.stream()
-                .filter(each -> each.machine().isEmpty())
+                .filter(each -> each.machine().isEmpty() && !each.isSingle())
                 .forEach(each -> ports.add(each.port()));
         return ports;
     }

@@ -49,7 +49,7 @@ public final class Health {
         }
     }
 
-    /** Returns the servers that have an instance's address, also in the user's own haproxy.cfg. */
+    /** Returns the servers that lead to an instance, also in the user's own haproxy.cfg. */
     public static List<Server> servers(PlatformSnapshot snapshot, Instance instance) {
         List<Server> servers = new ArrayList<>();
         for (MachineStatus machine : snapshot.machines()) {
@@ -57,7 +57,7 @@ public final class Health {
                     machine.reachable() ? machine.proxies() : List.<ProxyStatus>of()) {
                 for (ProxyStatus.BackendStatus backend : proxy.backends()) {
                     backend.servers().stream()
-                            .filter(each -> instance.hasAddress(each.address()))
+                            .filter(instance.served()::isBehind)
                             .forEach(
                                     each ->
                                             servers.add(

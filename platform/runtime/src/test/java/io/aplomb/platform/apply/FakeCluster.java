@@ -254,12 +254,14 @@ final class FakeCluster implements Cluster {
     private ServerStatus server(String balancer, String server, String address) {
         Long drainedMs = drainedAtMs.get(balancer + " " + server);
         boolean up =
-                instances.stream().anyMatch(each -> each.hasAddress(address) && isHealthy(each));
+                instances.stream()
+                        .anyMatch(
+                                each -> each.served().address().equals(address) && isHealthy(each));
         boolean faulty =
                 instances.stream()
                         .anyMatch(
                                 each ->
-                                        each.hasAddress(address)
+                                        each.served().address().equals(address)
                                                 && each.definition()
                                                         .parameters()
                                                         .containsValue("./faulty"));
