@@ -297,7 +297,7 @@ record AgentCall(
     private String deniedPorts() {
         Set<Integer> ports = new TreeSet<>(Set.of(CONSOLE_PORT, NetworkPolicy.TUNNEL_PORT));
         if (runsOnAny(platform.entry().balancers())) {
-            ports.addAll(platform.entry().ports());
+            ports.addAll(platform.entryPorts());
         }
         platform.database().ifPresent(_ -> ports.add(Database.LOCAL_PORT));
         platform.database()

@@ -154,6 +154,7 @@ record BalancerText(Platform platform) {
         text.append(entry.vcl().isPresent() ? aroundVcl() : "");
         for (Application each : platform.applications()) {
             text.append(section("backend " + each.name(), backend(each)));
+            text.append(new TcpText(platform, each).sections());
             each.deployment()
                     .staticFiles()
                     .ifPresent(
@@ -340,7 +341,7 @@ record BalancerText(Platform platform) {
                         application.spare().contains(machine) ? " backup" : "");
     }
 
-    private static String section(String header, List<String> lines) {
+    static String section(String header, List<String> lines) {
         return lines.stream()
                 .map(line -> "    " + line + "\n")
                 .collect(Collectors.joining("", "\n" + header + "\n", ""));

@@ -3,6 +3,7 @@ package io.aplomb.platform.compile;
 import io.aplomb.platform.model.ClientPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The generator of the entry's rules that identify a client and apply its limits. */
 record ClientRules(ClientPolicy policy) {
@@ -49,6 +50,13 @@ record ClientRules(ClientPolicy policy) {
                             .formatted(policy.minBodyRate()));
         }
         return lines;
+    }
+
+    /** Returns the rules of a port that carries no HTTP, which limit only the connections. */
+    List<String> tcpLines() {
+        return new ClientRules(
+                        new ClientPolicy(List.of(), policy.connections(), 0, 0, Optional.empty()))
+                .lines();
     }
 
     /** Returns the condition that the client has used HTTPS, in an entry that has TLS. */

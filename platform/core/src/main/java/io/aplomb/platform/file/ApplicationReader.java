@@ -26,7 +26,8 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
      *
      * @param usualDatabase its database unless it names one; empty if the platform has none
      */
-    Application read(SiteMachines machines, Optional<String> usualDatabase) {
+    Application read(
+            SiteMachines machines, Optional<String> usualDatabase, List<Application.TcpPort> tcp) {
         if (RESERVED.contains(name)) {
             yaml.error(
                     value.at(), "the name '%s' is reserved".formatted(name), "choose another name");
@@ -58,6 +59,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 port,
                 instances,
                 single(instances),
+                tcp,
                 new RoutingReader(yaml, value).read(path, port, instances),
                 value.count("start-timeout", 120),
                 new DeploymentReader(yaml, value).read(port));

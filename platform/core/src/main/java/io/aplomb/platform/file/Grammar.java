@@ -128,6 +128,14 @@ final class Grammar {
                             "The proxies or the CDN whose X-Forwarded-For and X-Forwarded-Proto are trusted."),
                     optional("limits", ENTRY_LIMITS, "The limits that apply to clients."),
                     optional(
+                            "tcp",
+                            new Named(
+                                    new Text("[1-9][0-9]{0,4}", "a port"),
+                                    new Text(
+                                            NAME.pattern() + ":[1-9][0-9]{0,4}",
+                                            "an application and its port, such as git:2022")),
+                            "The application and its port to which TCP connections are forwarded, by port of the entry."),
+                    optional(
                             "cache",
                             new Flag(),
                             "Caches the responses to clients without cookies. Default: false."),

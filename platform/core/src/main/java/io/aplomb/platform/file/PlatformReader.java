@@ -112,6 +112,7 @@ public final class PlatformReader {
                         link);
         checkPorts(platform, machines);
         checkSeparation(platform);
+        new TcpReader(yaml, entrySection()).check(platform);
         for (Value application : root.children("applications").values()) {
             new DeploymentReader(yaml, application).check(platform);
             new RoutingReader(yaml, application).check(platform);
@@ -129,7 +130,8 @@ public final class PlatformReader {
                     reader.read(
                             machines,
                             database.map(
-                                    set -> alone ? set.name() : each.getKey().replace('-', '_')));
+                                    set -> alone ? set.name() : each.getKey().replace('-', '_')),
+                            new TcpReader(yaml, entrySection()).read(each.getKey()));
             reader.localPaths().forEach(this::requireFile);
             if (!entrySection().has("haproxy")) {
                 addRoutes(each.getValue(), application, routes);
@@ -333,7 +335,7 @@ public final class PlatformReader {
     }
 
     private void checkPorts(Platform platform, SiteMachines machines) {
-        for (int port : platform.entry().ports()) {
+        for (int port : platform.entryPorts()) {
             machines.reserve(root, platform.entry().balancers(), port, "the load balancer");
         }
         platform.database()

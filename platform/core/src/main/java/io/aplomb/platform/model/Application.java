@@ -27,6 +27,7 @@ public record Application(
         int port,
         int instances,
         boolean single,
+        List<TcpPort> tcp,
         Routing routing,
         int startTimeoutS,
         Deployment deployment) {
@@ -34,7 +35,11 @@ public record Application(
     public Application {
         on = List.copyOf(on);
         spare = List.copyOf(spare);
+        tcp = List.copyOf(tcp);
     }
+
+    /** A port of the entry whose connections are forwarded to a port of the instances. */
+    public record TcpPort(int entryPort, int instancePort) {}
 
     /**
      * The requests that an application receives, and how its servers are checked.
@@ -97,11 +102,14 @@ public record Application(
         return IntStream.range(port, port + instances).boxed().toList();
     }
 
-    /** Returns those ports, and those of its health check and its file server. */
+    /** Returns those ports, and those of its health check, its TCP services and its file server. */
     public List<Integer> allPorts() {
-        return Stream.concat(
-                        Stream.concat(ports().stream(), routing.health().port().stream()),
+        return Stream.of(
+                        ports().stream(),
+                        routing.health().port().stream(),
+                        tcp.stream().map(TcpPort::instancePort).distinct(),
                         deployment.staticFiles().map(Deployment.StaticFiles::port).stream())
+                .flatMap(ports -> ports)
                 .toList();
     }
 
@@ -126,6 +134,7 @@ public record Application(
                 port,
                 instances,
                 single,
+                tcp,
                 routing,
                 startTimeoutS,
                 parts);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The platform at one site, which is one cluster.
@@ -49,6 +50,16 @@ public record Platform(
     public List<String> nodes() {
         return machines.keySet().stream()
                 .filter(each -> !witness.equals(Optional.of(each)))
+                .toList();
+    }
+
+    /** Returns the ports of each load balancer, including those that it forwards as TCP. */
+    public List<Integer> entryPorts() {
+        return Stream.concat(
+                        entry.ports().stream(),
+                        applications.stream()
+                                .flatMap(application -> application.tcp().stream())
+                                .map(Application.TcpPort::entryPort))
                 .toList();
     }
 

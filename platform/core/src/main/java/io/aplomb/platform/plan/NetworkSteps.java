@@ -97,7 +97,7 @@ final class NetworkSteps {
                 .opening(
                         entry.on(),
                         entry.balanced()
-                                ? entry.ports()
+                                ? platform.entryPorts()
                                 : platform.applications().getFirst().ports());
     }
 
