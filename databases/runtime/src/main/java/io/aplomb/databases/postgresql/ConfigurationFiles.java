@@ -182,7 +182,7 @@ final class ConfigurationFiles {
         List<String> owners =
                 new ArrayList<>(
                         List.of(
-                                "sameuser +" + Session.OWNERS,
+                                "samerole +" + Session.OWNERS,
                                 "samerole +" + Roles.TEMPORARY_USERS));
         OwnedDatabase.of(environment.settings())
                 .ifPresent(each -> owners.add("\"%s\" \"%s\"".formatted(each.name(), each.user())));

@@ -202,6 +202,9 @@ final class Initializer {
                 instance.connect(Session.MONITOR, Session.TIMEOUT.multipliedBy(12))) {
             session.execute("SET synchronous_commit = on");
             create(session, database);
+            if (!database.name().equals(database.user())) {
+                new Roles(session).admitOwner(database);
+            }
             new Roles(session).define(Session.OWNERS, "NOLOGIN");
             session.execute("GRANT %s TO \"%s\"".formatted(Session.OWNERS, database.user()));
         }

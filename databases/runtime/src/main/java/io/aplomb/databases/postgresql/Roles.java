@@ -36,6 +36,24 @@ record Roles(Session session) {
         return session.holds("EXISTS (SELECT FROM pg_roles WHERE rolname = '%s')".formatted(name));
     }
 
+    /**
+     * Lets an owner connect to a database of another name. The rule {@code samerole} admits the
+     * members of the role that has the database's name, and unlike pg_hba.conf, roles are
+     * replicated.
+     */
+    void admitOwner(OwnedDatabase database) throws IOException {
+        String name = database.name();
+        if (!exists(name)) {
+            session.execute(
+                    "CREATE ROLE \"%s\" NOLOGIN ROLE \"%s\"".formatted(name, database.user()));
+        } else if (!session.holds(
+                "pg_has_role('%s', '%s', 'MEMBER')".formatted(database.user(), name))) {
+            throw new IOException(
+                    "the role %s exists, and %s must not get its privileges; choose another name for the database"
+                            .formatted(name, database.user()));
+        }
+    }
+
     /** Performs a stage, and returns false if the owner does not exist. */
     boolean change(PasswordChange change) throws IOException {
         OwnedDatabase database = change.database();

@@ -337,15 +337,17 @@ record AgentCall(
         variables.put("DATABASE_NAME", name);
         variables.put("DATABASE_USER", name);
         variables.put("DATABASE_PASSWORD", password);
-        variables.put(
-                "DATABASE_URL",
-                "%s://%s:%s@127.0.0.1:%d/%s"
+        String server =
+                "%s://%s:%s@127.0.0.1:%d/"
                         .formatted(
                                 database.engine() == Engine.POSTGRESQL ? "postgresql" : "mysql",
                                 name,
                                 password,
-                                Database.LOCAL_PORT,
-                                name));
+                                Database.LOCAL_PORT);
+        variables.put("DATABASE_URL", server + name);
+        for (String further : application.furtherDatabases()) {
+            variables.put(application.urlVariable(further), server + further);
+        }
         variables.put(
                 "DATABASE_JDBC_URL",
                 "jdbc:%s://127.0.0.1:%d/%s?user=%s&password=%s"

@@ -3,6 +3,7 @@ package io.aplomb.platform.compile;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
@@ -59,11 +60,11 @@ public record DataOperations(Platform platform) {
      */
     public List<Operation> otherDatabases() {
         return platform.applications().stream()
-                .flatMap(each -> each.database().stream())
+                .flatMap(application -> application.databases().stream())
                 .distinct()
                 .filter(
                         name ->
-                                platform.otherDatabases().contains(name)
+                                !name.equals(platform.database().orElseThrow().name())
                                         || !extensions(name).isEmpty())
                 .map(this::otherDatabase)
                 .toList();
@@ -71,15 +72,22 @@ public record DataOperations(Platform platform) {
 
     private List<String> extensions(String database) {
         return platform.applications().stream()
-                .filter(each -> each.database().equals(Optional.of(database)))
+                .filter(application -> application.databases().contains(database))
                 .flatMap(each -> each.deployment().extensions().stream())
                 .distinct()
                 .toList();
     }
 
     private Operation otherDatabase(String name) {
+        String owner =
+                platform.applications().stream()
+                        .map(Application::databases)
+                        .filter(names -> names.contains(name))
+                        .map(List::getFirst)
+                        .findFirst()
+                        .orElse(name);
         return new Operation.CreateDatabase(
-                name, platform.database().orElseThrow().secret(name), extensions(name));
+                name, owner, platform.database().orElseThrow().secret(owner), extensions(name));
     }
 
     /** Returns the operation that creates the platform's own database in a set that may lack it. */

@@ -167,7 +167,7 @@ public sealed interface Operation {
     }
 
     /** Creates an application's own database in the set. */
-    record CreateDatabase(String name, String secret, List<String> extensions)
+    record CreateDatabase(String name, String owner, String secret, List<String> extensions)
             implements Operation {
         @Override
         public String key() {
@@ -177,7 +177,8 @@ public sealed interface Operation {
         @Override
         public String description() {
             return extensions.isEmpty()
-                    ? "create the database %s and its owner".formatted(name)
+                    ? "create the database %s %s"
+                            .formatted(name, owner.equals(name) ? "and its owner" : "for " + owner)
                     : "provide the database %s with %s"
                             .formatted(name, String.join(", ", extensions));
         }

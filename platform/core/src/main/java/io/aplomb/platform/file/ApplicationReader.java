@@ -1,10 +1,13 @@
 package io.aplomb.platform.file;
 
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +58,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 value.texts("spare"),
                 program(path),
                 account(),
-                database(usualDatabase),
+                databases(usualDatabase),
                 port,
                 instances,
                 single(instances),
@@ -116,14 +119,45 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 .orElse(startedAsRoot ? Account.ROOT : Account.of(name));
     }
 
-    private Optional<String> database(Optional<String> usual) {
+    private List<String> databases(Optional<String> usual) {
         if (usual.isEmpty() && value.has("database")) {
             yaml.error(
                     value.at("database"),
                     "the platform has no database servers",
                     "add the section 'database'");
         }
-        return usual.filter(_ -> !value.has("service")).map(value.text("database")::orElse);
+        if (usual.isEmpty() || value.has("service")) {
+            return List.of();
+        }
+        return value.has("database") ? value.texts("database") : List.of(usual.get());
+    }
+
+    /** Checks that each further database has one owner, and a variable of its own. */
+    void checkDatabases(Application application, Platform platform) {
+        Set<String> variables = new HashSet<>();
+        for (String database : application.furtherDatabases()) {
+            OwnedDatabase.problem(database)
+                    .ifPresent(problem -> yaml.error(value.at("database"), problem));
+            if (database.equals(platform.database().orElseThrow().name())
+                    || platform.applications().stream()
+                            .anyMatch(
+                                    other ->
+                                            other.databases().contains(database)
+                                                    && !other.database()
+                                                            .equals(application.database()))) {
+                yaml.error(
+                        value.at("database"),
+                        "the database '%s' would have two owners".formatted(database),
+                        "choose another name");
+            }
+            if (!variables.add(application.urlVariable(database))) {
+                yaml.error(
+                        value.at("database"),
+                        "two databases would have the variable "
+                                + application.urlVariable(database),
+                        "rename one of them");
+            }
+        }
     }
 
     private void allowOnlyWith(String kind, String key, String... kinds) {

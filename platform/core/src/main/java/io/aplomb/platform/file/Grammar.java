@@ -330,8 +330,8 @@ final class Grammar {
                             "An existing account that runs it and reads its files. Default: its own, app-NAME; root for a service or an agent."),
                     optional(
                             "database",
-                            DATABASE_NAME,
-                            "Its database and that database's owner. Default: the platform's for a single application, and otherwise its own name."),
+                            new Many(DATABASE_NAME),
+                            "Its databases, whose owner has the name of the first. Default: the platform's for a single application, and otherwise its own name."),
                     optional("port", PORT, "The port on which it listens. Default: 8080."),
                     optional(
                             "host",

@@ -313,6 +313,7 @@ public final class PlatformReader {
                                             value.at("database"),
                                             problem,
                                             "choose another with 'database'"));
+            new ApplicationReader(yaml, each.name(), value).checkDatabases(each, platform);
             if (each.account().id().isEmpty()) {
                 continue;
             }

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * An HTTP application.
  *
  * @param spare those of its machines that get requests only while all others are down
- * @param database the database that it uses; empty if the platform has none, and for a service
+ * @param databases its databases, whose owner has the name of the first; empty if the platform has
+ *     none, and for a service
  * @param port the port of the first instance on each machine; the others use the next ones
  * @param instances the number of instances on each machine
  * @param single whether the cluster runs only one instance, on any of its machines
@@ -23,7 +24,7 @@ public record Application(
         List<String> spare,
         Program program,
         Account account,
-        Optional<String> database,
+        List<String> databases,
         int port,
         int instances,
         boolean single,
@@ -36,6 +37,7 @@ public record Application(
         on = List.copyOf(on);
         spare = List.copyOf(spare);
         tcp = List.copyOf(tcp);
+        databases = List.copyOf(databases);
     }
 
     /** A port of the entry whose connections are forwarded to a port of the instances. */
@@ -97,6 +99,23 @@ public record Application(
      */
     public record HealthCheck(String path, Optional<Integer> port, int intervalS) {}
 
+    /** Returns its first database, which has the name of the owner. */
+    public Optional<String> database() {
+        return databases.stream().findFirst();
+    }
+
+    /** Returns its databases other than the first. */
+    public List<String> furtherDatabases() {
+        return databases.stream().skip(1).toList();
+    }
+
+    /** Returns the variable with the URL of one of those, as Ruby on Rails names it. */
+    public String urlVariable(String database) {
+        return database.replaceFirst("^" + databases.getFirst() + "_(?=[a-z])", "")
+                        .toUpperCase(Locale.ROOT)
+                + "_DATABASE_URL";
+    }
+
     /** Returns the ports of the instances on one machine. */
     public List<Integer> ports() {
         return IntStream.range(port, port + instances).boxed().toList();
@@ -130,7 +149,7 @@ public record Application(
                 spares,
                 program,
                 account,
-                database,
+                databases,
                 port,
                 instances,
                 single,

@@ -68,7 +68,10 @@ public record Platform(
         return applications.stream().flatMap(each -> each.on().stream()).distinct().toList();
     }
 
-    /** Returns the applications' databases, other than the one that the replica set begins with. */
+    /**
+     * Returns the applications' first databases, other than the one that the replica set begins
+     * with.
+     */
     public List<String> otherDatabases() {
         return applications.stream()
                 .flatMap(each -> each.database().stream())

@@ -58,6 +58,7 @@ public final class CommandLines {
                             .flatMap(each -> new ClusterChange.RemoveNode(each).commands().stream())
                             .toList();
             case Operation.RotateKeys _ -> new ClusterChange.RotateKeys().commands();
+            case Operation.CreateDatabase it when !it.owner().equals(it.name()) -> List.of();
             case Operation.CreateDatabase it ->
                     line(
                             "db add-database %s %s --password-secret %s"

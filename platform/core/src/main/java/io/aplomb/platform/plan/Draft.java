@@ -84,6 +84,17 @@ final class Draft {
                                         CommandLines.settings(operation)));
                 return false;
             }
+            // A node of release 1.0.0-rc1 drops the owner from the journal, but keeps its secret.
+            if (operation instanceof Operation.CreateDatabase next
+                    && earlier instanceof Operation.CreateDatabase last
+                    && done
+                    && !next.owner().equals(last.owner())
+                    && !next.secret().equals(last.secret())) {
+                obstacles.add(
+                        "the database %s belongs to %s, and cannot get the owner %s"
+                                .formatted(next.name(), last.owner(), next.owner()));
+                return false;
+            }
             if (operation instanceof Operation.ScheduleJob next
                     && earlier instanceof Operation.ScheduleJob last
                     && done

@@ -69,6 +69,7 @@ public final class JournalCodec {
                             JournalProto.CreateDatabase.newBuilder()
                                     .setName(it.name())
                                     .setSecret(it.secret())
+                                    .setOwner(it.owner().equals(it.name()) ? "" : it.owner())
                                     .addAllExtensions(it.extensions()));
             case Operation.ConfigureSet it -> out.setConfigureSet(write(it.options()));
             case Operation.CreateVolume it -> out.setCreateVolume(write(it.spec(), it.mount()));
@@ -200,11 +201,7 @@ public final class JournalCodec {
             case ROTATE_KEYS -> new Operation.RotateKeys();
             case REMOVE_MACHINES ->
                     new Operation.RemoveMachines(it.getRemoveMachines().getNamesList());
-            case CREATE_DATABASE ->
-                    new Operation.CreateDatabase(
-                            it.getCreateDatabase().getName(),
-                            it.getCreateDatabase().getSecret(),
-                            it.getCreateDatabase().getExtensionsList());
+            case CREATE_DATABASE -> read(it.getCreateDatabase());
             case CONFIGURE_SET -> new Operation.ConfigureSet(it.getConfigureSet().getOptionsMap());
             case CREATE_VOLUME -> read(it.getCreateVolume());
             case OWN_DIRECTORY -> read(it.getOwnDirectory());
@@ -301,5 +298,13 @@ public final class JournalCodec {
                 .findFirst()
                 .map(kind -> new Operation.Share(new Item(kind, it.getName()), it.getEnd()))
                 .orElse(null);
+    }
+
+    private static Operation read(JournalProto.CreateDatabase stored) {
+        return new Operation.CreateDatabase(
+                stored.getName(),
+                stored.getOwner().isEmpty() ? stored.getName() : stored.getOwner(),
+                stored.getSecret(),
+                stored.getExtensionsList());
     }
 }

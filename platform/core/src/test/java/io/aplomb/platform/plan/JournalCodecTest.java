@@ -34,7 +34,7 @@ class JournalCodecTest {
                                     Map.of("password-secret", "secret")),
                             true),
                     new Operation.AddReplica("c"),
-                    new Operation.CreateDatabase("shop", "shop-secret", List.of("vector")),
+                    new Operation.CreateDatabase("shop", "shop", "shop-secret", List.of("vector")),
                     new Operation.ConfigureSet(Map.of("max-lag", "3")),
                     new Operation.CreateVolume(
                             new VolumeSpec(

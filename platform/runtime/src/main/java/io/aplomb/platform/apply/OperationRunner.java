@@ -87,7 +87,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                             .createDatabase(
                                     Database.SET,
                                     new OwnedDatabase(
-                                            it.name(), it.name(), it.secret(), it.extensions()));
+                                            it.name(), it.owner(), it.secret(), it.extensions()));
             case Operation.ConfigureSet it ->
                     cluster.databases().configure(Database.SET, it.options());
             case Operation.OwnDirectory it ->
