@@ -30,7 +30,10 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
      * @param usualDatabase its database unless it names one; empty if the platform has none
      */
     Application read(
-            SiteMachines machines, Optional<String> usualDatabase, List<Application.TcpPort> tcp) {
+            SiteMachines machines,
+            Optional<String> usualDatabase,
+            int defaultPort,
+            List<Application.TcpPort> tcp) {
         if (RESERVED.contains(name)) {
             yaml.error(
                     value.at(), "the name '%s' is reserved".formatted(name), "choose another name");
@@ -45,7 +48,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                         "add it to 'on'");
             }
         }
-        int port = value.count("port", 8080);
+        int port = value.count("port", defaultPort);
         int instances = value.get("tomcat").map(tomcat -> tomcat.count("instances", 1)).orElse(1);
         if (port + instances - 1 > MAX_PORT) {
             yaml.error(

@@ -332,7 +332,10 @@ final class Grammar {
                             "database",
                             new Many(DATABASE_NAME),
                             "Its databases, whose owner has the name of the first. Default: the platform's for a single application, and otherwise its own name."),
-                    optional("port", PORT, "The port on which it listens. Default: 8080."),
+                    optional(
+                            "port",
+                            PORT,
+                            "The port on which it listens. Default: 8080, or one that derives from its name if another application has that."),
                     optional(
                             "host",
                             new Many(HOST_PATTERN),

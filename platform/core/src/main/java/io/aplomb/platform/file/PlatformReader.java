@@ -131,6 +131,7 @@ public final class PlatformReader {
                             machines,
                             database.map(
                                     set -> alone ? set.name() : each.getKey().replace('-', '_')),
+                            new DefaultPorts(root).of(each.getKey(), each.getValue()),
                             new TcpReader(yaml, entrySection()).read(each.getKey()));
             reader.localPaths().forEach(this::requireFile);
             if (!entrySection().has("haproxy")) {

@@ -71,8 +71,12 @@ final class InstanceSteps {
                             || old.machine().isEmpty()
                             || instance.machine().isEmpty())) {
                 draft.obstacles.add(
-                        "%s needs port %d, which %s uses until it is removed; choose another port"
-                                .formatted(instance.id(), shared.iterator().next(), old.id()));
+                        "%s needs port %d, which %s uses until it is removed; %s"
+                                .formatted(
+                                        instance.id(),
+                                        shared.iterator().next(),
+                                        old.id(),
+                                        portAdvice(instance)));
             }
         }
         draft.changes.add(
@@ -80,6 +84,22 @@ final class InstanceSteps {
                         ? new Step.Start(instance)
                         : new Step.Define(
                                 instance.id(), Optional.empty(), instance.definition().disabled()));
+    }
+
+    private String portAdvice(Instance instance) {
+        return former.stream()
+                .filter(
+                        old ->
+                                old.application().equals(instance.application())
+                                        && !old.isFileServer()
+                                        && !instance.isFileServer()
+                                        && old.port() != instance.port())
+                .map(
+                        old ->
+                                "choose another port, or keep the present one with 'port: %d'"
+                                        .formatted(old.port()))
+                .findFirst()
+                .orElse("choose another port");
     }
 
     private static List<Integer> ports(Instance instance) {
