@@ -68,7 +68,7 @@ record BalancerText(Platform platform) {
             "http-request set-header X-Forwarded-Host %[req.fhdr(host)] if { req.fhdr(host) -m found }";
 
     /** The server timeout of {@link #DEFAULTS}. */
-    private static final int DEFAULT_TIMEOUT_S = 60;
+    static final int DEFAULT_TIMEOUT_S = 60;
 
     /**
      * The memory for about 250 responses that are being compressed. Further ones are sent as they

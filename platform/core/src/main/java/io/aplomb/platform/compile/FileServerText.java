@@ -3,6 +3,10 @@ package io.aplomb.platform.compile;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The generator of the nginx.conf with which {@code aplomb proxy} serves an application's static
@@ -35,7 +39,52 @@ final class FileServerText {
     /** The location that hides files such as {@code .env}, and directories such as {@code .git}. */
     static final String DOT_FILES = "location ~ /[.](?!well-known/) { return 404; }";
 
+    /** The prefix of the internal locations that serve the previous release. */
+    private static final String PREVIOUS = "/.aplomb-previous";
+
+    private static final String RELEASE_ALIAS =
+            " \\{ alias (" + Artifact.RELEASES + "/[^;'\\s]+); ";
+
+    /** A location in a release, with its path, its directory and its other directives. */
+    private static final Pattern LOCATION =
+            Pattern.compile("location (/\\S+)" + RELEASE_ALIAS + "([^}]*)}");
+
     private FileServerText() {}
+
+    /**
+     * Returns a text that looks for a missing file in the previous release.
+     *
+     * @param installed the text that it replaces; if that has the same release, its previous one
+     *     stays
+     */
+    static String withPrevious(String text, String installed) {
+        return LOCATION.matcher(text)
+                .replaceAll(
+                        location -> Matcher.quoteReplacement(withPrevious(location, installed)));
+    }
+
+    private static String withPrevious(MatchResult location, String installed) {
+        String path = location.group(1);
+        String directory = location.group(2);
+        Optional<String> previous =
+                alias(installed, path)
+                        .filter(known -> !known.equals(directory))
+                        .or(() -> alias(installed, "^~ " + PREVIOUS + path));
+        if (previous.isEmpty()) {
+            return location.group();
+        }
+        return ("location %1$s { alias %2$s; log_not_found off; error_page 404 = %4$s$uri; %3$s}"
+                        + " location ^~ %4$s%1$s { alias %5$s; internal; %3$s}")
+                .formatted(path, directory, location.group(3), PREVIOUS, previous.get());
+    }
+
+    private static Optional<String> alias(String text, String location) {
+        return Pattern.compile("location " + Pattern.quote(location) + RELEASE_ALIAS)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+    }
 
     /** Returns the text on one line, with references to the platform's variables. */
     static String of(Deployment.StaticFiles files, String endpoint, Application application) {

@@ -6,6 +6,7 @@ import io.aplomb.cluster.pcs.ShellQuoting;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -27,6 +28,7 @@ public record Instance(
     static final String HEALTH_PORT = "platform-health-port";
     static final String SCHEME = "platform-scheme";
     static final String START_TIMEOUT = "platform-start-timeout";
+    static final String TIMEOUT = "platform-timeout";
 
     /** Returns the instances that a CIB has, in its order. */
     public static List<Instance> all(Element cib) {
@@ -92,6 +94,31 @@ public record Instance(
         return ContainerText.isContainer(definition.parameters().getOrDefault("command", ""))
                 ? ContainerText.run(arguments)
                 : "exec " + ShellQuoting.line(arguments) + ";";
+    }
+
+    /**
+     * Returns the instance as it replaces an installed one. A file server then also serves the
+     * previous release, unless that belongs to another account.
+     */
+    public Instance replacing(Instance installed) {
+        Map<String, String> own = definition.parameters();
+        Map<String, String> former = installed.definition.parameters();
+        if (!isFileServer() || !Objects.equals(own.get("user"), former.get("user"))) {
+            return this;
+        }
+        String key = "environment";
+        return of(
+                definition.withParameters(
+                        Map.of(
+                                key,
+                                FileServerText.withPrevious(
+                                        own.getOrDefault(key, ""), former.getOrDefault(key, "")))));
+    }
+
+    /** Returns the seconds for which the balancers wait for it, and at least their default. */
+    public int timeoutS() {
+        String timeoutS = Definition.metaAttributes(definition.main()).get(TIMEOUT);
+        return timeoutS == null ? BalancerText.DEFAULT_TIMEOUT_S : Integer.parseInt(timeoutS);
     }
 
     /** Returns the Host header of its health check. */

@@ -387,6 +387,12 @@ record Resources(Platform platform, LocalFiles files) {
                                         platform.entry().balanced() && !application.single())
                                 .arguments(id),
                         BalancerText.endpoint(address, port) + health.path());
+        application
+                .routing()
+                .policy()
+                .timeoutS()
+                .filter(timeoutS -> timeoutS > BalancerText.DEFAULT_TIMEOUT_S)
+                .ifPresent(timeoutS -> command.add(Instance.TIMEOUT + "=" + timeoutS));
         health.port().ifPresent(other -> command.add(Instance.HEALTH_PORT + "=" + other));
         platform.entry().tls().ifPresent(_ -> command.add(Instance.SCHEME + "=https"));
         return command;

@@ -37,7 +37,8 @@ final class InstanceSteps {
     /**
      * Plans the start of new instances and the replacement of changed ones. An interrupted change
      * is finished first, because its instance may be out of service. Of the others, those that do
-     * not serve are replaced first, because that takes no capacity away.
+     * not serve are replaced first, because that takes no capacity away. But the file servers
+     * precede all, because a new instance refers to their new files.
      */
     void startAndReplace() {
         List<Instance> instances = draft.desired.instances();
@@ -48,8 +49,9 @@ final class InstanceSteps {
         kept.stream()
                 .filter(each -> !isPending(each))
                 .sorted(
-                        Comparator.comparing(
-                                each -> Health.isServing(draft.observed.snapshot(), each)))
+                        Comparator.comparing((Instance instance) -> !instance.isFileServer())
+                                .thenComparing(
+                                        each -> Health.isServing(draft.observed.snapshot(), each)))
                 .forEach(this::replace);
     }
 
@@ -106,8 +108,9 @@ final class InstanceSteps {
         return List.of(instance.port(), instance.checkUrl().getPort());
     }
 
-    private void replace(Instance instance) {
-        Instance old = Objects.requireNonNull(known.get(instance.id()));
+    private void replace(Instance wanted) {
+        Instance old = Objects.requireNonNull(known.get(wanted.id()));
+        Instance instance = wanted.replacing(old);
         if (old.equals(instance) && !isPending(instance)) {
             return;
         }

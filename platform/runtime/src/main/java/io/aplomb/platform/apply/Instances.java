@@ -22,8 +22,8 @@ import java.util.function.Predicate;
  * until it is back, the journal names it, so that a later run finishes an interrupted change.
  */
 record Instances(Cluster cluster, Consumer<String> progress) {
-    /** The balancers' default server timeout. */
-    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(60);
+    /** The time for the requests of an instance without a peer, during which no other is served. */
+    private static final Duration LONE_DRAIN_LIMIT = Duration.ofSeconds(5);
 
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(60);
 
@@ -70,7 +70,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         cluster.local().record(journal -> journal.withPending(instance.id()));
         set(instance, ServerVerb.MAINTENANCE, _ -> true);
         cluster.poll(
-                        DRAIN_LIMIT,
+                        drainLimit(instance),
                         () ->
                                 unless(
                                         servers(instance),
@@ -78,6 +78,19 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                                         Health.Server::isDrained,
                                         "still has requests"))
                 .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
+    }
+
+    /** The requests in progress have the timeout of the installed version. */
+    private Duration drainLimit(Instance instance) throws IOException {
+        List<Instance> installed =
+                Instance.of(new Observer(cluster).cib(), instance.application()).stream()
+                        .filter(other -> other.isFileServer() == instance.isFileServer())
+                        .toList();
+        if (installed.size() <= 1) {
+            return LONE_DRAIN_LIMIT;
+        }
+        return Duration.ofSeconds(
+                installed.stream().mapToInt(Instance::timeoutS).max().orElseThrow());
     }
 
     void resume(Instance instance) throws IOException, InterruptedException {
@@ -249,7 +262,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         if (machine.isPresent()) {
             MachineClient client = cluster.machine(machine.get());
             cluster.poll(
-                            DRAIN_LIMIT,
+                            Duration.ofSeconds(instance.timeoutS()),
                             () ->
                                     client.connections(instance.port()) == 0
                                             ? Optional.empty()

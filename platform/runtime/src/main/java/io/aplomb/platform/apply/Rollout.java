@@ -82,6 +82,12 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                         each ->
                                 !(each instanceof Step.Replace it)
                                         || Health.isServing(snapshot, it.instance())));
+        // The present file servers have the files of both releases.
+        steps.sort(
+                Comparator.comparing(
+                        step ->
+                                step instanceof Step.Replace replace
+                                        && replace.instance().isFileServer()));
         for (Step step : steps) {
             out.accept(step.description());
             if (step instanceof Step.Replace it) {
