@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     available
  * @param pgsqlSessions {@code option pgsql-sessions}
  * @param pgsqlSecure whether that option has the argument {@code secure}
+ * @param closeWebSockets {@code option close-websockets}
  */
 public record BackendPart(
         Balance balance,
@@ -49,7 +50,8 @@ public record BackendPart(
         @Nullable FastCgiApp fastCgi,
         @Nullable HoldLimits hold,
         boolean pgsqlSessions,
-        boolean pgsqlSecure) {
+        boolean pgsqlSecure,
+        boolean closeWebSockets) {
 
     public BackendPart {
         servers = List.copyOf(servers);

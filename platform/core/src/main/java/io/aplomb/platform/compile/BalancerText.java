@@ -53,6 +53,7 @@ record BalancerText(Platform platform) {
                 timeout client 1m
                 timeout server 1m
                 timeout tunnel 1h
+                option close-websockets
             """;
 
     private static final String CACHE =

@@ -331,7 +331,8 @@ final class Assembler {
                         : load.shared().fastCgiApps.get(backend.fastCgiApp.text()),
                 hold(backend, servers),
                 backend.pgsqlSessions != null,
-                backend.pgsqlSecure);
+                backend.pgsqlSecure,
+                backend.closeWebSockets);
     }
 
     private static @Nullable HoldLimits hold(BackendDraft backend, List<Server> servers) {

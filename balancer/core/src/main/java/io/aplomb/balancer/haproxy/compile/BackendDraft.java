@@ -85,6 +85,7 @@ final class BackendDraft {
     @Nullable ConfigToken pgsqlSessions;
 
     boolean pgsqlSecure;
+    boolean closeWebSockets;
 
     ConnectOptions.@Nullable Source source;
     SocketDraft sockets = new SocketDraft();
@@ -131,6 +132,7 @@ final class BackendDraft {
         copy.serverStateName = serverStateName;
         copy.serverStateOrigin = serverStateOrigin;
         copy.hold = hold;
+        copy.closeWebSockets = closeWebSockets;
         copy.holdDisabled = holdDisabled;
         copy.source = source;
         copy.sockets = sockets.copy();

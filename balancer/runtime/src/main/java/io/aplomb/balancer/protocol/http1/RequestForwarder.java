@@ -230,7 +230,9 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
 
     /** Switches to forwarding raw bytes, after a 101 or a 2xx response to CONNECT. */
     void becomeTunnel() {
-        SplicedTunnel.start(exchange, lease, stream);
+        if (!download.readsFrames()) {
+            SplicedTunnel.start(exchange, lease, stream);
+        }
         upload.start(BodyKind.TUNNEL, 0, Compliance.STRICT);
         upload.stopRecording();
         client().resumeReading();

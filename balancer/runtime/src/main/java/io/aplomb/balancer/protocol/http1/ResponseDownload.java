@@ -65,6 +65,9 @@ final class ResponseDownload implements SplicedBody.Source {
     /** Whether the response is sent but the upload or the server's stream has not ended. */
     private boolean respondedEarly;
 
+    /** Present only for a WebSocket under {@code option close-websockets}. */
+    private @Nullable WebSocketDrain webSocket;
+
     private boolean keepServer;
     private boolean keepClient;
 
@@ -110,12 +113,21 @@ final class ResponseDownload implements SplicedBody.Source {
         }
     }
 
+    /** Returns whether a tunnel's bytes must be read, so that it cannot be spliced. */
+    boolean readsFrames() {
+        return webSocket != null;
+    }
+
     boolean isFromCache() {
         return cached != null;
     }
 
     /** Releases resources when the exchange ends, successfully or not. */
     void release() {
+        if (webSocket != null) {
+            exchange.session().loop().forget(webSocket);
+            webSocket = null;
+        }
         respondedEarly = false;
         if (cached != null) {
             cached.release();
@@ -382,6 +394,9 @@ final class ResponseDownload implements SplicedBody.Source {
         if (body.opaqueBytes() > in.readableBytes() && kind != BodyKind.TUNNEL) {
             SplicedBody.ofResponse(this, exchange, stream);
         }
+        if (kind == BodyKind.TUNNEL && head.status() == SWITCHING_PROTOCOLS) {
+            webSocket = WebSocketDrain.start(exchange);
+        }
         pumpBody(server, in, out);
         if (kind == BodyKind.TUNNEL && !ended) {
             exchange.forwarder().becomeTunnel();
@@ -432,7 +447,7 @@ final class ResponseDownload implements SplicedBody.Source {
                 in.skipBytes(count);
                 continue;
             }
-            if (out != null && count <= out.maxFastWritableBytes()) {
+            if (out != null && webSocket == null && count <= out.maxFastWritableBytes()) {
                 out.writeBytes(in, count);
                 continue;
             }
@@ -440,7 +455,11 @@ final class ResponseDownload implements SplicedBody.Source {
                 exchange.writeToClient(out);
                 out = null;
             }
-            exchange.writeToClient(in.readRetainedSlice(count));
+            if (webSocket == null) {
+                exchange.writeToClient(in.readRetainedSlice(count));
+            } else {
+                webSocket.forward(in, count);
+            }
         }
         if (out != null) {
             exchange.writeToClient(out);
