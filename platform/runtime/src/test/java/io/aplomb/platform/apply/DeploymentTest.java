@@ -132,6 +132,30 @@ class DeploymentTest {
     }
 
     @Test
+    void fileServers_changeFirst_andLastInARollback() throws Exception {
+        String yaml = FILE + "    static: {/assets: public}\n";
+        String step = "drain, update and check web";
+        apply(yaml, 1);
+
+        assertThat(apply(yaml, 2)).containsSubsequence(step + ".static-n2-9080", step + "-n1-8080");
+        assertThat(apply(yaml, 2)).isEmpty();
+        rollout().rollBack(Optional.empty());
+        assertThat(printed).containsSubsequence(step + "-n2-8080", step + ".static-n1-9080");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1s, 50", "2m, 70"})
+    void longRequest_isAwaitedForTheInstalledTimeout(String timeout, int requestS)
+            throws Exception {
+        apply(FILE + "    timeout: " + timeout + "\n", 1);
+        cluster.requestMs = requestS * 1000L;
+
+        apply(FILE, 2);
+
+        assertThat(printed).noneMatch(line -> line.contains("cut off"));
+    }
+
+    @Test
     void rollback_leavesUnchangedResourcesAlone() throws Exception {
         apply(FILE, 1);
         apply(FILE.replace("./mail", "./post"), 1);

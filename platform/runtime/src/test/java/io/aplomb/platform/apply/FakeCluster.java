@@ -134,6 +134,9 @@ final class FakeCluster implements Cluster {
     /** The time at which the last request ends, for each server in maintenance. */
     private final Map<String, Long> drainedAtMs = new HashMap<>();
 
+    /** The time for which a server in maintenance still has a request. */
+    long requestMs = 25_000;
+
     private Element cib =
             parse(
                     "<cib validate-with='pacemaker-3.9'><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>");
@@ -688,7 +691,7 @@ final class FakeCluster implements Cluster {
                                 (_, _) ->
                                         action.verb() == Action.ServerVerb.READY
                                                 ? null
-                                                : Long.valueOf(nowMs + 25_000)));
+                                                : Long.valueOf(nowMs + requestMs)));
     }
 
     @Override

@@ -179,6 +179,13 @@ class ExamplesTest {
     }
 
     @Test
+    void singleTcpAndSeveralDatabases_compileAsRecorded() throws IOException {
+        Path file = ProjectDirectory.root().resolve("tests/soak/platform/growth/platform.yaml");
+        check("growth", Files.readString(file));
+        example_givesTheDoctorNothingToReport(file);
+    }
+
+    @Test
     void ownHaproxy_isKeptAndGetsTheRouteToTheDatabase() throws IOException {
         Platform site =
                 read(InitCommand.template("small").replace("100}", "100, haproxy: own.cfg}"))

@@ -8,7 +8,9 @@ import com.sun.net.httpserver.HttpServer;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.BatchProgram;
 import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsConcurrently;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -211,6 +214,51 @@ class RequestRulesTest {
                 .doesNotContain("max-age");
     }
 
+    @Test
+    void fileServer_afterARelease_alsoHasThePreviousFiles(@TempDir Path directory)
+            throws Exception {
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        int filePort = Ports.free();
+        Instance second =
+                release(directory, 2, filePort).replacing(release(directory, 1, filePort));
+        Map<String, String> parameters =
+                release(directory, 3, filePort).replacing(second).definition().parameters();
+        parameters.replaceAll(
+                (_, value) -> value.replaceAll(Artifact.RELEASES + "/\\w+", directory.toString()));
+        run(directory, "releases", parameters);
+        Function<String, String> get = path -> send("127.0.0.1", filePort, "GET " + path, SHOP, "");
+        Polling.await(
+                "the file server",
+                () -> get.apply("/a/3.css").endsWith("release 3"),
+                () -> get.apply("/a/3.css"));
+
+        assertThat(get.apply("/a/both.css")).endsWith("release 3");
+        assertThat(get.apply("/a/2.css?v=1"))
+                .startsWith("HTTP/1.1 200")
+                .contains("text/css", "max-age=3600", "nosniff")
+                .endsWith("release 2");
+        assertThat(
+                        List.of(
+                                "/a/1.css",
+                                "/a/.env",
+                                "/a/%252eenv",
+                                "/a/%252e%252e/secret",
+                                "/.aplomb-previous/a/.env"))
+                .allSatisfy(path -> assertThat(get.apply(path)).startsWith("HTTP/1.1 404"));
+    }
+
+    /** Writes the files of a release, and returns its file server. */
+    private static Instance release(Path directory, int number, int filePort) throws IOException {
+        Path assets = Files.createDirectories(directory.resolve("v" + number + "/assets"));
+        for (String name : List.of(number + ".css", "both.css", ".env", "../secret")) {
+            Files.writeString(assets.resolve(name), "release " + number);
+        }
+        String keys =
+                "command: a, user: root, files: v%d, static: {/a: assets}, static-port: %d, static-max-age: 1h"
+                        .formatted(number, filePort);
+        return new LocalApplication(directory, keys).desired().instances().getLast();
+    }
+
     private void run(Path directory, String name, Map<String, String> parameters) throws Exception {
         Map<String, String> local = new HashMap<>(parameters);
         local.put("log", directory.resolve(name + ".log").toString());
@@ -258,6 +306,11 @@ class RequestRulesTest {
 
     /** Returns the whole response, or the error. */
     private String send(String client, String request, String host, String fields) {
+        return send(client, port, request, host, fields);
+    }
+
+    private static String send(
+            String client, int port, String request, String host, String fields) {
         try (Socket socket =
                 new Socket(
                         InetAddress.ofLiteral("127.0.0.1"),

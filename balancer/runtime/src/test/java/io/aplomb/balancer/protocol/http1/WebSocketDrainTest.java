@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.http.Upgrades;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
@@ -43,7 +44,12 @@ class WebSocketDrainTest {
                         .send("GET / HTTP/1.1\r\nHost: h\r\nSec-WebSocket-Key: a\r\n" + UPGRADE);
         server = origin.accept();
         server.readHead();
-        server.send("HTTP/1.1 101 Switching Protocols\r\n" + UPGRADE + TEXT);
+        server.send(
+                "HTTP/1.1 101 Switching Protocols\r\nSec-WebSocket-Accept: "
+                        + Upgrades.acceptOf("a")
+                        + "\r\n"
+                        + UPGRADE
+                        + TEXT);
         client.readHead();
         client.expect(TEXT);
     }
@@ -93,7 +99,8 @@ class WebSocketDrainTest {
 
         Polling.await(
                 "the end of the session",
-                () -> proxy.backend("f").servers().getFirst().sessions().current() == 0);
+                () -> proxy.backend("f").servers().getFirst().sessions().current() == 0,
+                () -> "it is still open");
     }
 
     private void beginMaintenance() {
