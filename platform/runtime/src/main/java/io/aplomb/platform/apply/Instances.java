@@ -23,7 +23,10 @@ import java.util.function.Predicate;
  */
 record Instances(Cluster cluster, Consumer<String> progress) {
     /** The time for the requests of an instance without a peer, during which no other is served. */
-    private static final Duration LONE_DRAIN_LIMIT = Duration.ofSeconds(5);
+    private static final Duration LONE_DRAIN_LIMIT = Duration.ofSeconds(60);
+
+    /** The same for a single instance, which must return while the balancers hold requests. */
+    private static final Duration SINGLE_DRAIN_LIMIT = Duration.ofSeconds(5);
 
     private static final Duration RETURN_LIMIT = Duration.ofSeconds(60);
 
@@ -87,7 +90,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                         .filter(other -> other.isFileServer() == instance.isFileServer())
                         .toList();
         if (installed.size() <= 1) {
-            return LONE_DRAIN_LIMIT;
+            return instance.isSingle() ? SINGLE_DRAIN_LIMIT : LONE_DRAIN_LIMIT;
         }
         return Duration.ofSeconds(
                 installed.stream().mapToInt(Instance::timeoutS).max().orElseThrow());
