@@ -36,7 +36,9 @@ def repeat(name, action):
         try:
             action()
             done, last = stopping, time.monotonic()
-        except (OSError, http.client.HTTPException):
+        except (OSError, http.client.HTTPException) as failure:
+            if not failures:
+                print(f"{PHASE}, {name}: the first failure is {failure!r}", flush=True)
             failures += 1
         longest_s = max(longest_s, time.monotonic() - before)
         time.sleep(0.2)
@@ -59,6 +61,7 @@ with ThreadPoolExecutor(len(ACTIONS) + 1) as pool:
     results = [pool.submit(repeat, *item) for item in ACTIONS.items()]
     if PHASE == "release":
         results.append(pool.submit(websocket))
+    pathlib.Path(PHASE + ".running").touch()
 acknowledged = set(pathlib.Path("ledger").read_text().split())
 lost = acknowledged - set(get("/stored", 60).split())
 print(f"{PHASE}: {len(lost)} of {len(acknowledged)} acknowledged writes are lost")
