@@ -89,6 +89,9 @@ record AppRun(Cluster cluster, Map<String, String> environment) {
         PlatformSnapshot snapshot = cluster.snapshot();
         Set<String> machines = new TreeSet<>();
         for (Instance each : instances) {
+            if (each.isSingle() && each.definition().machines().contains(snapshot.self())) {
+                return each;
+            }
             String machine =
                     each.machine().isEmpty()
                             ? Health.location(snapshot, each.id()).orElse(snapshot.self())
