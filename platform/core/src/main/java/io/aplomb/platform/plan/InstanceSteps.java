@@ -66,6 +66,7 @@ final class InstanceSteps {
                             .formatted(instance.id()));
         }
         for (Instance old : former) {
+            confirmOverlap(old, instance);
             Set<Integer> shared = new TreeSet<>(ports(instance));
             shared.retainAll(ports(old));
             if (!shared.isEmpty()
@@ -86,6 +87,20 @@ final class InstanceSteps {
                         ? new Step.Start(instance)
                         : new Step.Define(
                                 instance.id(), Optional.empty(), instance.definition().disabled()));
+    }
+
+    /** A former instance stops only after the new one has started, even if one is single. */
+    private void confirmOverlap(Instance old, Instance instance) {
+        if (running
+                && old.application().equals(instance.application())
+                && old.isSingle() != instance.isSingle()
+                && !old.isFileServer()
+                && !instance.isFileServer()) {
+            draft.confirm(
+                    "single",
+                    "%s and %s run at the same time until the change has ended"
+                            .formatted(old.id(), instance.id()));
+        }
     }
 
     private String portAdvice(Instance instance) {
