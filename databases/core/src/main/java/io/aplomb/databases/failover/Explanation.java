@@ -1,5 +1,6 @@
 package io.aplomb.databases.failover;
 
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
@@ -85,7 +86,10 @@ public final class Explanation {
         Set<String> voters = set.voters().nodes();
         if (set.voters().allowFailover()) {
             String commit =
-                    "A commit succeeds once %s has it.".formatted(String.join(" or ", voters));
+                    set.settings().engine() == Engine.VALKEY
+                            ? "Replication is asynchronous, so a failure can lose the last writes."
+                            : "A commit succeeds once %s has it."
+                                    .formatted(String.join(" or ", voters));
             if (!set.isProtected()) {
                 List<String> hindered =
                         voters.stream().filter(node -> !set.member(node).canBePromoted()).toList();

@@ -1,6 +1,7 @@
 package io.aplomb.databases.failover;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
@@ -138,6 +139,14 @@ final class Requests {
                     "%s is running, or may have a write that no other replica has".formatted(node));
         }
         return set.withoutMember(node);
+    }
+
+    static ReplicaSet setOption(ReplicaSet set, Change.SetOption change) throws RefusedException {
+        Engine engine = set.settings().engine();
+        if (engine == Engine.VALKEY && !change.option().appliesTo(engine)) {
+            throw new RefusedException(change.option().label() + " does not apply to Valkey");
+        }
+        return set.with(set.settings().with(change.option(), change.value()));
     }
 
     static void requireServing(ReplicaSet set) throws RefusedException {

@@ -1,6 +1,7 @@
 package io.aplomb.databases.failover;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
@@ -72,7 +73,7 @@ public final class Transitions {
             case Change.RemoveMember it -> Requests.remove(set, it.node(), facts);
             case Change.Request it -> Requests.work(set, it, facts);
             case Change.Completed it -> set.withMember(it.node(), each -> completed(each, it));
-            case Change.SetOption it -> set.with(set.settings().with(it.option(), it.value()));
+            case Change.SetOption it -> Requests.setOption(set, it);
             case Change.FoundVersion it -> set.with(set.settings().withFoundVersion(it.version()));
             case Change.SetParameters it ->
                     set.with(set.settings().withParameters(it.parameters()));
@@ -145,7 +146,12 @@ public final class Transitions {
         }
         return !before.synchronous() && it.synchronous()
                 ? changed.withEvent(
-                        nowMs, Kind.PROTECTED, set.primary(), "a replica has every write")
+                        nowMs,
+                        Kind.PROTECTED,
+                        set.primary(),
+                        set.settings().engine() == Engine.VALKEY
+                                ? "a replica is up to date"
+                                : "a replica has every write")
                 : changed;
     }
 

@@ -40,7 +40,7 @@ public record Credential(
         }
         all.removeIf(each -> !secrets.contains(each.name));
         String keys = "db-" + settings.name() + "-tls";
-        if (!secrets.contains(keys)) {
+        if (!secrets.contains(keys) && settings.engine() != Engine.VALKEY) {
             all.add(of(keys, Kind.SERVER_KEYS, settings, Optional.empty()));
         }
         return all;

@@ -13,7 +13,9 @@ public enum Engine {
     /** MySQL with GTIDs and semi-synchronous replication. */
     MYSQL(3306),
     /** MariaDB with Galera's certification-based replication, and one writer. */
-    GALERA(3306);
+    GALERA(3306),
+    /** Valkey, or Redis 7.0 or later, with asynchronous replication. */
+    VALKEY(6379);
 
     private final int defaultPort;
 

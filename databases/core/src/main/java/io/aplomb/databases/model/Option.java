@@ -82,6 +82,16 @@ public enum Option implements Setting {
 
     /** Returns whether the option has an effect with an engine. */
     public boolean appliesTo(Engine engine) {
+        if (engine == Engine.VALKEY
+                && EnumSet.of(
+                                CONFIGURATION_FILE,
+                                DATABASE,
+                                USER,
+                                MAX_RETAINED_LOG,
+                                ON_LAST_REPLICA_LOST)
+                        .contains(this)) {
+            return false;
+        }
         if (this == MAJOR_VERSION) {
             return engine == Engine.POSTGRESQL;
         }

@@ -24,6 +24,10 @@ public record OwnedDatabase(String name, String user, String secret, List<String
 
     /** Returns the database that the setup of a set creates, if there is one. */
     public static Optional<OwnedDatabase> of(Settings settings) {
+        if (settings.engine() == Engine.VALKEY) {
+            return Optional.of(
+                    new OwnedDatabase("0", "default", settings.text(Option.PASSWORD_SECRET)));
+        }
         return Optional.of(settings.text(Option.DATABASE))
                 .filter(name -> !name.isEmpty())
                 .map(

@@ -56,6 +56,9 @@ public final class ServerParameters {
      */
     public static Optional<String> problem(
             Engine engine, String name, String value, boolean linked) {
+        if (engine == Engine.VALKEY) {
+            return ValkeyParameter.problem(name, value);
+        }
         if (!name.matches("[a-z][a-z0-9_.]*") || !value.matches("[^'\\\\\\p{Cntrl}]+")) {
             return Optional.of(
                     "'%s' needs a name in lower case, and a value without quotes or backslashes"

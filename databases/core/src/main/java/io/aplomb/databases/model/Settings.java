@@ -68,7 +68,10 @@ public record Settings(
         return switch (text(Option.ROLE_PORT)) {
             case "off" -> OptionalInt.empty();
             case "" ->
-                    OptionalInt.of(engine == Engine.POSTGRESQL ? PATRONI_PORT : CLUSTERCHECK_PORT);
+                    engine == Engine.VALKEY
+                            ? OptionalInt.empty()
+                            : OptionalInt.of(
+                                    engine == Engine.POSTGRESQL ? PATRONI_PORT : CLUSTERCHECK_PORT);
             default -> OptionalInt.of(number(Option.ROLE_PORT));
         };
     }

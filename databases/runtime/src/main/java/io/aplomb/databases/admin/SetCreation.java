@@ -10,6 +10,7 @@ import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
@@ -90,9 +91,10 @@ final class SetCreation {
             }
         }
         String secret = result.text(Option.PASSWORD_SECRET);
-        if (!result.text(Option.DATABASE).isEmpty() && !cluster.secrets().containsKey(secret)) {
+        if (OwnedDatabase.of(result).isPresent() && !cluster.secrets().containsKey(secret)) {
             throw CommandFailure.because(
-                    "--database needs --password-secret with the name of an existing secret",
+                    (engine == Engine.VALKEY ? "Valkey" : "--database")
+                            + " needs --password-secret with the name of an existing secret",
                     "  create one: aplomb secret set " + (secret.isEmpty() ? "NAME" : secret));
         }
         return result;
@@ -109,10 +111,12 @@ final class SetCreation {
     private List<String> nodes(Settings given) throws CommandFailure, InterruptedException {
         List<String> names = spec.nodes();
         admin.resources().requireOnline(names);
+        // A recovery site has its own Valkey, and may have one application machine.
         boolean mayBeAlone =
-                cluster.membership().members().size() == 1
-                        && given.engine() != Engine.GALERA
-                        && !given.blocksWithoutReplica();
+                given.engine() == Engine.VALKEY
+                        || (cluster.membership().members().size() == 1
+                                && given.engine() != Engine.GALERA
+                                && !given.blocksWithoutReplica());
         if (names.size() < (mayBeAlone ? 1 : 2) || Set.copyOf(names).size() != names.size()) {
             throw CommandFailure.because("--machines takes two or more different nodes");
         }
@@ -288,8 +292,13 @@ final class SetCreation {
         for (String name : SetStore.names(admin.node().state())) {
             ReplicaSet other = new SetStore(admin.node(), name).set();
             Settings theirs = other.settings();
+            // Valkey's default directory has the name of its set.
+            boolean ownDirectory =
+                    settings.engine() == Engine.VALKEY
+                            && settings.text(Option.DATA_DIRECTORY).isEmpty();
             boolean sameData =
-                    theirs.engine().defaultPort() == settings.engine().defaultPort()
+                    !ownDirectory
+                            && theirs.engine().defaultPort() == settings.engine().defaultPort()
                             && theirs.text(Option.DATA_DIRECTORY)
                                     .equals(settings.text(Option.DATA_DIRECTORY));
             if (!name.equals(settings.name())

@@ -260,7 +260,7 @@ public record SetStatus(
                             notes(each)));
         }
         String protection =
-                engine.equals(Engine.GALERA.label())
+                engine.equals(Engine.GALERA.label()) || engine.equals(Engine.VALKEY.label())
                         ? "another server can take over"
                         : "every write is on a replica";
         String safety = protectedByReplica ? protection : "NO AUTOMATIC FAILOVER";

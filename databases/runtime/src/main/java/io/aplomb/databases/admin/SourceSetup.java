@@ -2,6 +2,7 @@ package io.aplomb.databases.admin;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.node.SetStore;
 import java.io.IOException;
@@ -16,6 +17,10 @@ public final class SourceSetup {
      */
     public static void prepare(LocalDatabaseAdmin admin, SetStore store)
             throws CommandFailure, IOException, InterruptedException {
+        if (store.set().settings().engine() == Engine.VALKEY) {
+            throw CommandFailure.because(
+                    "Valkey cannot be copied to another site", "  create a set of its own there");
+        }
         if (!store.set().isGalera()) {
             return;
         }

@@ -5,6 +5,7 @@ import io.aplomb.databases.mysql.MysqlServer;
 import io.aplomb.databases.postgresql.PostgresqlServer;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.valkey.ValkeyServer;
 import java.io.IOException;
 
 /** The implementations of the engines. */
@@ -21,6 +22,7 @@ final class Engines {
             case POSTGRESQL -> PostgresqlServer.open(environment);
             case MARIADB, MYSQL -> MysqlServer.open(environment);
             case GALERA -> GaleraServer.open(environment);
+            case VALKEY -> ValkeyServer.open(environment);
         };
     }
 }

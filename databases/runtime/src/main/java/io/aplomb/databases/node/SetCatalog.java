@@ -12,6 +12,7 @@ import io.aplomb.databases.mysql.MariadbBackups;
 import io.aplomb.databases.mysql.MysqlBackups;
 import io.aplomb.databases.postgresql.PostgresqlBackups;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.valkey.ValkeyBackups;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import java.io.IOException;
@@ -95,6 +96,7 @@ record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
             case POSTGRESQL -> PostgresqlBackups.open(environment);
             case MARIADB, GALERA -> MariadbBackups.open(environment);
             case MYSQL -> MysqlBackups.open(environment);
+            case VALKEY -> ValkeyBackups.open(environment);
         };
     }
 

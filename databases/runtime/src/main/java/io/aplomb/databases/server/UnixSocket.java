@@ -28,7 +28,8 @@ import jdk.net.ExtendedSocketOptions;
  * it.
  */
 final class UnixSocket extends Socket {
-    private static final Set<String> SERVER_ACCOUNTS = Set.of("postgres", "mysql");
+    private static final Set<String> SERVER_ACCOUNTS =
+            Set.of("postgres", "mysql", "valkey", "redis");
 
     private final Path path;
     private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);

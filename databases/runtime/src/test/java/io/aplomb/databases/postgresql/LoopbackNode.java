@@ -13,14 +13,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** The {@link Environment} of a real server on a loopback address, without a cluster. */
-final class LoopbackNode implements Environment {
+public class LoopbackNode implements Environment {
     private final String name;
     private final Path directory;
     private final Supplier<ReplicaSet> shared;
     private final Path state;
     private final ServerProcesses processes;
 
-    LoopbackNode(String name, Path directory, Supplier<ReplicaSet> shared) throws IOException {
+    public LoopbackNode(String name, Path directory, Supplier<ReplicaSet> shared)
+            throws IOException {
         this.name = name;
         this.directory = directory;
         this.shared = shared;

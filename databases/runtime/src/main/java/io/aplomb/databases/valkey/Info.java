@@ -1,0 +1,103 @@
+package io.aplomb.databases.valkey;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The fields of a reply to {@code INFO}, under the names that Valkey and Redis share. */
+record Info(Map<String, String> fields) {
+    /** A replica announces the name of its node in place of an address. */
+    private static final Pattern REPLICA =
+            Pattern.compile(
+                    "ip=([^,]+),port=\\d+,state=online,offset=(\\d{1,18}),lag=(\\d{1,18}).*");
+
+    /** A replica reports once a second, and a pause of 2 s must not detach it. */
+    private static final long MAX_SILENCE_S = 4;
+
+    /** The share of {@code maxmemory} above which a server that evicts nothing has a problem. */
+    private static final double FULL_SHARE = 0.9;
+
+    static Info parse(String text) {
+        Map<String, String> fields = new HashMap<>();
+        text.lines()
+                .map(line -> line.split(":", 2))
+                .filter(parts -> parts.length == 2)
+                .forEach(parts -> fields.put(parts[0], parts[1]));
+        return new Info(fields);
+    }
+
+    /** Returns the value of a field, or 0 if it is not a number. */
+    long number(String name) {
+        try {
+            return Long.parseLong(fields.getOrDefault(name, "0"));
+        } catch (NumberFormatException _) {
+            return 0;
+        }
+    }
+
+    private boolean has(String name, String value) {
+        return value.equals(fields.get(name));
+    }
+
+    boolean isPrimary() {
+        return has("role", "master");
+    }
+
+    boolean isLoading() {
+        return has("loading", "1");
+    }
+
+    boolean isStreaming() {
+        return has("master_link_status", "up");
+    }
+
+    boolean isCopying() {
+        return has("master_sync_in_progress", "1") || isLoading();
+    }
+
+    /** Returns whether the append-only file is being replaced, as it is after a full copy. */
+    boolean isRewriting() {
+        return has("aof_rewrite_in_progress", "1") || has("aof_rewrite_scheduled", "1");
+    }
+
+    boolean refusesWrites() {
+        return has("aof_last_write_status", "err");
+    }
+
+    boolean failsToPersist() {
+        return refusesWrites() || has("aof_last_bgrewrite_status", "err");
+    }
+
+    /** Returns the position in the replication stream, in bytes. A restart resets it. */
+    long offset() {
+        return number("master_repl_offset");
+    }
+
+    /** Returns the offsets that the attached replicas have acknowledged, by node. */
+    Map<String, Long> replicas() {
+        Map<String, Long> offsets = new HashMap<>();
+        for (String value : fields.values()) {
+            Matcher replica = REPLICA.matcher(value);
+            if (replica.matches() && Long.parseLong(replica.group(3)) <= MAX_SILENCE_S) {
+                offsets.put(replica.group(1), Long.valueOf(replica.group(2)));
+            }
+        }
+        return offsets;
+    }
+
+    /** Returns why the server refuses writes, or soon will. */
+    Optional<String> problem() {
+        if (failsToPersist()) {
+            return Optional.of("the server cannot write its append-only file");
+        }
+        long usedBytes = number("used_memory") - number("mem_not_counted_for_evict");
+        if (has("maxmemory_policy", "noeviction")
+                && number("maxmemory") > 0
+                && usedBytes > FULL_SHARE * number("maxmemory")) {
+            return Optional.of("the data is near maxmemory, at which writes are refused");
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,275 @@
+package io.aplomb.databases.valkey;
+
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.ValkeyParameter;
+import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.time.Poll;
+import io.aplomb.linux.ChildProcess;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The process of a local server, with its configuration and its users. Thread-safe. */
+final class Instance {
+    /** The user of the daemon, whose password never leaves the machine. */
+    static final String ADMINISTRATOR = "aplomb";
+
+    static final String APPLICATION = "default";
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final String REPLICATION = "aplomb_replica";
+    private static final String PASSWORD_FILE = "aplomb.password";
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
+
+    private final Environment environment;
+    private final Installation installation;
+
+    /** The commands with which the running server was last configured. */
+    private volatile List<List<String>> configured = List.of();
+
+    Instance(Environment environment) throws IOException {
+        this.environment = environment;
+        this.installation = Installation.find(environment);
+    }
+
+    Environment environment() {
+        return environment;
+    }
+
+    Installation installation() {
+        return installation;
+    }
+
+    DataDirectory data() {
+        return new DataDirectory(installation.account(), installation.data());
+    }
+
+    Path socket() {
+        return installation.data().resolve("aplomb.sock");
+    }
+
+    String password() throws IOException {
+        return installation.account().read(installation.data().resolve(PASSWORD_FILE));
+    }
+
+    ValkeyConnection connect() throws IOException {
+        return connect(TIMEOUT);
+    }
+
+    ValkeyConnection connect(Duration timeout) throws IOException {
+        return ValkeyConnection.open(socket(), ADMINISTRATOR, password(), timeout);
+    }
+
+    /** Connects to the server of another member, as a replica does. */
+    ValkeyConnection connectTo(String node) throws IOException {
+        return ValkeyConnection.open(address(node), REPLICATION, replicationPassword(), TIMEOUT);
+    }
+
+    InetSocketAddress address(String node) {
+        return new InetSocketAddress(environment.address(node), environment.settings().port());
+    }
+
+    private String replicationPassword() throws IOException {
+        return environment.secret(environment.settings().loginSecret());
+    }
+
+    Info info() throws IOException {
+        try (ValkeyConnection connection = connect()) {
+            return connection.info();
+        }
+    }
+
+    /** Returns whether the server runs, and takes over one that an earlier daemon has started. */
+    boolean isRunning() throws IOException {
+        ServerProcesses processes = environment.processes();
+        if (!processes.isRunning()) {
+            processes.recordedProcess().ifPresent(process -> processes.adopt(process.pid()));
+        }
+        return processes.isRunning();
+    }
+
+    boolean isMember() throws IOException {
+        return !environment.identity().isEmpty()
+                && data().identity().equals(environment.identity());
+    }
+
+    /**
+     * Like {@link #start}, but fails unless the directory has a complete copy of the set's data.
+     */
+    void startMember() throws IOException, InterruptedException {
+        if (!isMember()) {
+            throw new IOException(data().path() + " does not hold the data of the set");
+        }
+        start();
+    }
+
+    /** Starts the server unless it runs, and waits until it has loaded its data. */
+    void start() throws IOException, InterruptedException {
+        if (!isRunning()) {
+            launch();
+        }
+        Poll poll = new Poll(SystemPrograms.LONG_LIMIT);
+        while (!isReady(poll.elapsed())) {
+            if (!isRunning()) {
+                throw new IOException(
+                        "the server does not start; see " + environment.processes().log());
+            }
+            environment.progress("loading the data");
+            poll.pauseOrFail("the server has not loaded its data");
+        }
+        configure();
+    }
+
+    private boolean isReady(Duration elapsed) throws IOException {
+        try {
+            return !info().isLoading();
+        } catch (IOException failed) {
+            if (elapsed.compareTo(STOP_LIMIT) > 0) {
+                throw failed;
+            }
+            return false;
+        }
+    }
+
+    /**
+     * Nothing can listen on port 0, so the server starts as a replica without a primary. It refuses
+     * writes, and no replica can copy it.
+     */
+    private String configuration(String password) {
+        boolean everywhere = environment.settings().text(Option.LISTEN).equals("all");
+        return """
+            # Written by Aplomb at every start.
+            dir "%s"
+            unixsocket "%s"
+            unixsocketperm 700
+            bind %s
+            port %d
+            databases %d
+            appendonly yes
+            save ""
+            replicaof 127.0.0.1 0
+            replica-announce-ip %s
+            repl-diskless-sync-delay 0
+            repl-backlog-size 16mb
+            shutdown-timeout 2
+            user default on resetpass ~* &* +@all -@admin -migrate +client|list +role +lastsave
+            user %s on >%s ~* &* +@all
+            user %s on resetpass ~%s +psync +replconf +ping +info +select +get
+            """
+                .formatted(
+                        installation.data(),
+                        socket(),
+                        everywhere ? "* -::*" : environment.address(environment.node()),
+                        environment.settings().port(),
+                        ValkeyConnection.OWN_DATABASE + 1,
+                        environment.node(),
+                        ADMINISTRATOR,
+                        password,
+                        REPLICATION,
+                        Heartbeat.KEY);
+    }
+
+    private void launch() throws IOException, InterruptedException {
+        Account account = installation.account();
+        Path file = installation.data().resolve("aplomb.conf");
+        String password = UUID.randomUUID().toString();
+        account.createDirectory(installation.data());
+        account.write(installation.data().resolve(PASSWORD_FILE), password);
+        account.write(file, configuration(password));
+        configured = List.of();
+        // The watchdog finds the processes by their environment, which a title would overwrite.
+        environment
+                .processes()
+                .start(
+                        account,
+                        List.of(
+                                installation.server().toString(),
+                                file.toString(),
+                                "--set-proc-title",
+                                "no"));
+    }
+
+    /** Gives the server the set's passwords and parameters, which Valkey does not replicate. */
+    void configure() throws IOException {
+        String password = replicationPassword();
+        List<List<String>> commands = new ArrayList<>();
+        commands.add(setPasswords(APPLICATION, applicationPasswords()));
+        commands.add(setPasswords(REPLICATION, List.of(password)));
+        commands.add(List.of("CONFIG", "SET", "masteruser", REPLICATION, "masterauth", password));
+        for (ValkeyParameter parameter : ValkeyParameter.values()) {
+            commands.add(
+                    List.of(
+                            "CONFIG",
+                            "SET",
+                            parameter.label(),
+                            parameter.valueIn(environment.settings())));
+        }
+        if (!commands.equals(configured)) {
+            try (ValkeyConnection connection = connect()) {
+                for (List<String> command : commands) {
+                    connection.call(command.toArray());
+                }
+            }
+            configured = commands;
+        }
+    }
+
+    /**
+     * Removes {@code maxmemory} until {@link #configure}. A full server refuses any transaction.
+     */
+    void liftMemoryLimit(ValkeyConnection connection) throws IOException {
+        configured = List.of();
+        connection.call("CONFIG", "SET", ValkeyParameter.MAXMEMORY.label(), 0);
+    }
+
+    private List<String> applicationPasswords() throws IOException {
+        OwnedDatabase owner = OwnedDatabase.of(environment.settings()).orElseThrow();
+        String current = environment.secret(owner.secret());
+        try {
+            return List.of(current, environment.secret(owner.previousSecret()));
+        } catch (IOException notChanging) {
+            return List.of(current);
+        }
+    }
+
+    /** Returns the command that replaces the passwords of a user. Its sessions continue. */
+    static List<String> setPasswords(String user, List<String> passwords) {
+        return Stream.concat(
+                        Stream.of("ACL", "SETUSER", user, "resetpass"),
+                        passwords.stream().distinct().map(password -> ">" + password))
+                .toList();
+    }
+
+    /** Makes a server a replica without a primary. It can later continue from its offset. */
+    static void detach(ValkeyConnection connection) throws IOException {
+        connection.call("REPLICAOF", "127.0.0.1", 0);
+    }
+
+    void stop() throws IOException, InterruptedException {
+        if (isRunning()) {
+            environment.processes().signal(ChildProcess.SIGTERM);
+            if (!environment.processes().awaitExit(STOP_LIMIT)) {
+                kill();
+            }
+        }
+    }
+
+    /** Kills the server and its children, which write snapshots and serve no client. */
+    void kill() throws IOException, InterruptedException {
+        int pid = isRunning() ? environment.processes().pid().orElse(-1) : -1;
+        if (!environment
+                .processes()
+                .kill(installation.account(), process -> process.parent() == pid)) {
+            throw new IOException("the server has not exited yet after SIGKILL");
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.aplomb.databases.valkey;
+
+import io.aplomb.databases.server.UnixSocketFactory;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A connection to a Valkey or Redis server, in the protocol RESP2. Not thread-safe. */
+public final class ValkeyConnection implements AutoCloseable {
+    /** The number of the database for Aplomb's own keys. Applications use 0 to 15. */
+    public static final int OWN_DATABASE = 16;
+
+    /** The limit of one reply. An application controls the values that the daemon reads. */
+    private static final int MAX_REPLY_BYTES = 8 << 20;
+
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+
+    private final Socket socket;
+    private final InputStream in;
+    private int remainingBytes;
+
+    private ValkeyConnection(Socket socket) throws IOException {
+        this.socket = socket;
+        this.in = new BufferedInputStream(socket.getInputStream());
+    }
+
+    /**
+     * Connects over TCP, and logs in.
+     *
+     * @param timeout the longest wait for a reply, after which a {@link SocketTimeoutException} is
+     *     thrown
+     */
+    public static ValkeyConnection open(
+            InetSocketAddress server, String user, String password, Duration timeout)
+            throws IOException {
+        return logIn(new Socket(), server, user, password, timeout);
+    }
+
+    /** Connects to a Unix socket, and logs in. */
+    static ValkeyConnection open(Path socket, String user, String password, Duration timeout)
+            throws IOException {
+        return logIn(
+                new UnixSocketFactory(socket.toString()).createSocket(),
+                new InetSocketAddress(0),
+                user,
+                password,
+                timeout);
+    }
+
+    private static ValkeyConnection logIn(
+            Socket socket, InetSocketAddress server, String user, String password, Duration timeout)
+            throws IOException {
+        try {
+            socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+            socket.connect(server, CONNECT_TIMEOUT_MS);
+            ValkeyConnection connection = new ValkeyConnection(socket);
+            connection.call("AUTH", user, password);
+            return connection;
+        } catch (IOException failed) {
+            socket.close();
+            throw failed;
+        }
+    }
+
+    /**
+     * Runs a command, and returns the values of its reply. Arrays are flattened, and null values
+     * are left out.
+     *
+     * @throws IOException also if the reply is an error; the connection must then be closed
+     */
+    public List<String> call(Object... command) throws IOException {
+        StringBuilder request = new StringBuilder("*" + command.length + "\r\n");
+        for (Object argument : command) {
+            String text = argument.toString();
+            request.append('$').append(text.getBytes(StandardCharsets.UTF_8).length);
+            request.append("\r\n").append(text).append("\r\n");
+        }
+        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
+        return reply();
+    }
+
+    /** Returns the default sections of {@code INFO}. */
+    Info info() throws IOException {
+        return Info.parse(String.join("", call("INFO")));
+    }
+
+    /** Reads one reply, or one message of a subscription. */
+    List<String> reply() throws IOException {
+        remainingBytes = MAX_REPLY_BYTES;
+        List<String> values = new ArrayList<>();
+        for (long pending = 1; pending > 0; pending--) {
+            int type = in.read();
+            String line = line();
+            switch (type) {
+                case '+', ':' -> values.add(line);
+                case '*' -> pending += Math.max(0, length(line));
+                case '$' -> {
+                    if (length(line) >= 0) {
+                        values.add(new String(read(length(line)), StandardCharsets.UTF_8));
+                        line();
+                    }
+                }
+                case '-' -> throw new IOException(line);
+                default -> throw new IOException("the server's reply is not RESP2");
+            }
+        }
+        return values;
+    }
+
+    private static int length(String line) throws IOException {
+        try {
+            return Integer.parseInt(line);
+        } catch (NumberFormatException invalid) {
+            throw new IOException("the server's reply has an invalid length", invalid);
+        }
+    }
+
+    private String line() throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (byte next = read(1)[0]; next != '\n'; next = read(1)[0]) {
+            line.append((char) Byte.toUnsignedInt(next));
+        }
+        return line.toString().strip();
+    }
+
+    private byte[] read(int count) throws IOException {
+        if (count > remainingBytes) {
+            throw new IOException("the server's reply is too long");
+        }
+        remainingBytes -= count;
+        byte[] bytes = in.readNBytes(count);
+        if (bytes.length < count) {
+            throw new EOFException("the server has closed the connection");
+        }
+        return bytes;
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,347 @@
+package io.aplomb.databases.valkey;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.HandOverCheck;
+import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.Inspection;
+import io.aplomb.databases.server.PasswordChange;
+import io.aplomb.host.time.Poll;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * A Valkey or Redis server. Replication is asynchronous, so only the heartbeat waits for the {@link
+ * Quorum}: a voter is a replica that is at most some seconds behind.
+ */
+public final class ValkeyServer implements DatabaseServer {
+    private final Environment environment;
+    private final Instance instance;
+
+    /** The planner sets it again after a restart of the daemon. */
+    private volatile Quorum quorum = Quorum.NONE;
+
+    private ValkeyServer(Environment environment) throws IOException {
+        this.environment = environment;
+        this.instance = new Instance(environment);
+    }
+
+    /**
+     * Locates the local server of a set.
+     *
+     * @throws IOException if it is not installed
+     */
+    public static DatabaseServer open(Environment environment) throws IOException {
+        return new ValkeyServer(environment);
+    }
+
+    @Override
+    public Inspection inspect() throws IOException, InterruptedException {
+        String version = instance.installation().version();
+        DataDirectory data = instance.data();
+        List<String> errors = new ArrayList<>();
+        if (version.matches("[1-6]\\..*")) {
+            errors.add(
+                    "Redis %s is too old; install Valkey, or Redis 7.0 or later"
+                            .formatted(version));
+        }
+        if (data.hasOnlySnapshot()) {
+            errors.add(
+                    data.path()
+                            + " has a snapshot but no append-only file; set appendonly yes on its server first");
+        }
+        Inspection.Role role = Inspection.Role.STOPPED;
+        if (environment.processes().hasRecordedProcess()) {
+            role = instance.info().isPrimary() ? Inspection.Role.PRIMARY : Inspection.Role.REPLICA;
+        } else if (isPortInUse()) {
+            errors.add(
+                    "port %d is in use; stop that server, or choose another port"
+                            .formatted(environment.settings().port()));
+        }
+        return new Inspection(
+                instance.installation().product() + " " + version,
+                data.path().toString(),
+                data.identity(),
+                data.hasData(),
+                role,
+                errors,
+                List.of());
+    }
+
+    private boolean isPortInUse() throws IOException {
+        boolean everywhere = environment.settings().text(Option.LISTEN).equals("all");
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(
+                    everywhere
+                            ? new InetSocketAddress(environment.settings().port())
+                            : instance.address(environment.node()));
+            return false;
+        } catch (BindException _) {
+            return true;
+        }
+    }
+
+    @Override
+    public String initialize() throws IOException, InterruptedException {
+        instance.start();
+        String identity = UUID.randomUUID().toString();
+        instance.data().setIdentity(identity);
+        return identity;
+    }
+
+    @Override
+    public void createDatabase(OwnedDatabase database) throws IOException {
+        throw new IOException("a Valkey server has one owner; create another set");
+    }
+
+    /** Changes the primary's passwords at once. The replicas take theirs from the secrets. */
+    @Override
+    public boolean changePassword(PasswordChange change) throws IOException {
+        if (change.stage() != PasswordChange.Stage.BEGIN) {
+            List<String> passwords =
+                    change.stage() == PasswordChange.Stage.END
+                            ? List.of(change.next())
+                            : List.of(change.previous(), change.next());
+            try (ValkeyConnection connection = instance.connect()) {
+                connection.call(Instance.setPasswords(Instance.APPLICATION, passwords).toArray());
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void reloadCertificate() throws IOException {
+        throw new IOException("a Valkey server has no certificate");
+    }
+
+    @Override
+    public Observation observe() {
+        try {
+            if (!instance.isRunning()) {
+                return new Observation.Stopped();
+            }
+            try (ValkeyConnection connection = instance.connect()) {
+                return observe(connection);
+            }
+        } catch (IOException _) {
+            return new Observation.Unavailable("the server does not answer");
+        }
+    }
+
+    private Observation observe(ValkeyConnection connection) throws IOException {
+        Info info = connection.info();
+        if (info.isLoading()) {
+            return new Observation.Unavailable("the server is loading its data");
+        }
+        Heartbeat heartbeat = Heartbeat.read(connection);
+        Position position = heartbeat.position(info.offset());
+        String problem = info.problem().orElse(DiskSpace.of(instance.data().path()).problem());
+        if (info.isPrimary()) {
+            return new Observation.Primary(position, quorum, info.replicas().keySet(), problem);
+        }
+        long lagMs =
+                heartbeat.exists() ? Math.max(0, System.currentTimeMillis() - heartbeat.atMs()) : 0;
+        return new Observation.Replica(
+                position, info.isStreaming(), lagMs, problem, info.failsToPersist());
+    }
+
+    @Override
+    public Activity activity() throws IOException {
+        Info info = instance.info();
+        return new Activity(
+                info.number("connected_clients"),
+                info.number("maxclients"),
+                info.number("blocked_clients"),
+                info.number("total_commands_processed"));
+    }
+
+    @Override
+    public Optional<String> checkAccess(OwnedDatabase database) throws IOException {
+        try (ValkeyConnection connection =
+                ValkeyConnection.open(
+                        instance.address(environment.node()),
+                        database.user(),
+                        environment.secret(database.secret()),
+                        Instance.TIMEOUT)) {
+            return connection.info().problem();
+        }
+    }
+
+    @Override
+    public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        try (ValkeyConnection connection = instance.connect(hangLimit)) {
+            Info info = connection.info();
+            if (!info.isPrimary()) {
+                return Health.ALIVE;
+            }
+            if (info.refusesWrites()) {
+                // A switchover needs a write. The only copy stays, because it still serves reads.
+                return environment.set().isProtected() ? Health.UNRESPONSIVE : Health.ALIVE;
+            }
+            writeHeartbeat(connection, info);
+            if (!quorum.nodes().isEmpty() && !awaitVoter(connection, replicaLimit)) {
+                return Health.UNACKNOWLEDGED;
+            }
+            return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
+                    ? Health.DISK_FULL
+                    : Health.ALIVE;
+        } catch (SocketTimeoutException _) {
+            return Health.UNRESPONSIVE;
+        } catch (IOException _) {
+            return Health.ALIVE;
+        }
+    }
+
+    private void writeHeartbeat(ValkeyConnection connection, Info info) throws IOException {
+        Heartbeat.write(
+                connection, environment.node(), info.offset(), environment.set().voters().floor());
+    }
+
+    private boolean awaitVoter(ValkeyConnection connection, Duration limit)
+            throws IOException, InterruptedException {
+        long offset = connection.info().offset();
+        Set<String> voters = quorum.nodes();
+        // WAIT makes the replicas report at once, but it counts those that do not vote too.
+        connection.call("WAIT", 1, 1);
+        return new Poll(limit)
+                .until(
+                        () ->
+                                connection.info().replicas().entrySet().stream()
+                                        .anyMatch(
+                                                replica ->
+                                                        voters.contains(replica.getKey())
+                                                                && replica.getValue() >= offset));
+    }
+
+    @Override
+    public Position freeze() throws IOException, InterruptedException {
+        instance.startMember();
+        try (ValkeyConnection connection = instance.connect()) {
+            if (connection.info().isPrimary()) {
+                throw new IOException("the server has been promoted by hand");
+            }
+            Instance.detach(connection);
+            return Heartbeat.read(connection).position(connection.info().offset());
+        }
+    }
+
+    /** Promotes the server. After a power failure, it may lack the last second before the floor. */
+    @Override
+    public void promote(long epoch, Quorum wanted, Position floor)
+            throws IOException, InterruptedException {
+        instance.startMember();
+        quorum = wanted;
+        try (ValkeyConnection connection = instance.connect()) {
+            connection.call("CLIENT", "UNPAUSE");
+            connection.call("REPLICAOF", "NO", "ONE");
+            Heartbeat.write(connection, environment.node(), connection.info().offset(), floor);
+        }
+    }
+
+    @Override
+    public void setQuorum(Quorum wanted) {
+        quorum = wanted;
+    }
+
+    @Override
+    public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
+        try (ValkeyConnection connection = instance.connect()) {
+            writeHeartbeat(connection, connection.info());
+            return awaitVoter(connection, limit);
+        }
+    }
+
+    /** Returns a check without findings: transactions are atomic, and all data is replicated. */
+    @Override
+    public HandOverCheck handOverCheck() {
+        return new HandOverCheck() {
+            @Override
+            public List<Transaction> transactions() {
+                return List.of();
+            }
+
+            @Override
+            public List<String> losses() {
+                return List.of();
+            }
+        };
+    }
+
+    @Override
+    public Position handOver(Phase.SwitchingOver switchover)
+            throws IOException, InterruptedException {
+        return new HandOver(instance, switchover.target()).run();
+    }
+
+    @Override
+    public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        new Follower(instance, upstream).run();
+    }
+
+    @Override
+    public void checkClone() throws IOException {
+        instance.connectTo(environment.set().primary()).close();
+    }
+
+    @Override
+    public void admitServers() throws IOException {
+        instance.configure();
+    }
+
+    @Override
+    public void restoreAccess() throws IOException {
+        instance.configure();
+    }
+
+    @Override
+    public boolean lacksData() {
+        return instance.data().isGone();
+    }
+
+    /** Returns no parameter, because the servers read no file of the administrator's. */
+    @Override
+    public Map<String, String> comparableParameters() {
+        return Map.of();
+    }
+
+    @Override
+    public Path copyData() throws IOException {
+        throw new IOException("Valkey has no copy at another site");
+    }
+
+    @Override
+    public void removeCopy() {}
+
+    @Override
+    public void stop() throws IOException, InterruptedException {
+        instance.stop();
+    }
+
+    @Override
+    public void kill() throws IOException, InterruptedException {
+        instance.kill();
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,340 @@
+package io.aplomb.databases.valkey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.failover.Quorum;
+import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.postgresql.LoopbackNode;
+import io.aplomb.databases.server.DatabaseServer;
+import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.PasswordChange;
+import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.time.Poll;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the engine on real servers of each product, with n1 as the primary of n2. */
+@SystemTest
+@ParameterizedClass
+@ValueSource(
+        strings = {"/usr/bin/redis-server", "/var/cache/aplomb-tests/valkey/bin/valkey-server"})
+final class ValkeyServerTest {
+    private static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private final Path program;
+    private final Map<String, String> secrets =
+            new ConcurrentHashMap<>(Map.of("app", "first", "db-db-replication", "other"));
+    private final Map<String, Environment> nodes = new HashMap<>();
+    private volatile ReplicaSet set;
+    private Path directory;
+    private DatabaseServer first;
+    private DatabaseServer second;
+    private DatabaseServer third;
+
+    ValkeyServerTest(String program) {
+        this.program = Path.of(program);
+    }
+
+    @BeforeEach
+    void start(@TempDir Path temporary) throws Exception {
+        RequiredPrivileges.root();
+        // Debian 12 has no Valkey, so only Redis is required.
+        RequiredTool.path("redis-server");
+        assumeTrue(Files.exists(program), program + " is not installed");
+        directory =
+                Files.setPosixFilePermissions(
+                        temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Settings settings =
+                new Settings("db", Engine.VALKEY, Map.of())
+                        .with(Option.LISTEN, "cluster")
+                        .with(Option.PORT, Integer.toString(Ports.free()))
+                        .with(Option.PROGRAM_DIRECTORY, String.valueOf(program.getParent()))
+                        .with(Option.DATA_DIRECTORY, directory + "/{node}")
+                        .with(Option.PASSWORD_SECRET, "app");
+        set = ReplicaSet.create(settings, "n1", List.of());
+        first = open("n1");
+        second = open("n2");
+        third = open("n3");
+        assertThat(first.inspect().errors()).isEmpty();
+        set = set.withIdentity(first.initialize());
+        promote(first, "n2");
+        follow(second, "n1");
+        call("n1", "SET", "kept", "yes");
+        assertThat(first.awaitReplication(LIMIT)).isTrue();
+    }
+
+    @AfterEach
+    void kill() throws Exception {
+        for (Environment node : nodes.values()) {
+            ValkeyServer.open(node).kill();
+        }
+    }
+
+    private DatabaseServer open(String name) throws IOException {
+        Environment node =
+                new LoopbackNode(name, directory, () -> set) {
+                    @Override
+                    public String secret(String secret) {
+                        return secrets.getOrDefault(secret, secrets.getOrDefault("app", ""));
+                    }
+                };
+        nodes.put(name, node);
+        return ValkeyServer.open(node);
+    }
+
+    private Environment node(String name) {
+        return Objects.requireNonNull(nodes.get(name));
+    }
+
+    private static void promote(DatabaseServer server, String voter) throws Exception {
+        server.promote(1, new Quorum(Set.of(voter), true), Position.START);
+    }
+
+    private static void follow(DatabaseServer server, String primary) throws Exception {
+        server.follow(new Step.Follow(primary, 1, true, Member.Request.NONE));
+    }
+
+    private ValkeyConnection connect(String name, String password) throws IOException {
+        return ValkeyConnection.open(
+                new Instance(node(name)).address(name), "default", password, LIMIT);
+    }
+
+    private List<String> call(String name, Object... command) throws IOException {
+        try (ValkeyConnection client = connect(name, "first")) {
+            return client.call(command);
+        }
+    }
+
+    private Info info(String name) throws IOException {
+        return new Instance(node(name)).info();
+    }
+
+    private Position handOver() throws Exception {
+        return first.handOver(new Phase.SwitchingOver("n2", 0, false));
+    }
+
+    private int countUntilClosed() {
+        int acknowledged = 0;
+        try (ValkeyConnection client = connect("n1", "first")) {
+            for (; acknowledged < 10_000_000; acknowledged++) {
+                client.call("INCR", "count");
+            }
+        } catch (IOException closed) {
+            assertThat(closed).isInstanceOfAny(EOFException.class, SocketException.class);
+        }
+        return acknowledged;
+    }
+
+    @Test
+    void switchover_underWrites_losesNoneAndClosesWaitingClients() throws Exception {
+        try (ValkeyConnection subscriber = connect("n1", "first");
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            subscriber.call("SUBSCRIBE", "news");
+            Future<?> blocked = threads.submit(() -> call("n1", "BRPOP", "queue", 0));
+            Future<Integer> writes = threads.submit(this::countUntilClosed);
+            assertThat(
+                            new Poll(LIMIT)
+                                    .until(
+                                            () ->
+                                                    first.activity().active() == 1
+                                                            && !call("n1", "GET", "count")
+                                                                    .isEmpty()))
+                    .isTrue();
+
+            Position end = handOver();
+
+            assertThat(second.freeze().includes(end)).isTrue();
+            promote(second, "n1");
+            assertThat(call("n2", "GET", "count")).containsExactly(writes.get().toString());
+            assertThatThrownBy(blocked::get).hasCauseInstanceOf(EOFException.class);
+            assertThatThrownBy(subscriber::reply).isInstanceOf(EOFException.class);
+        }
+        assertThatThrownBy(() -> call("n1", "INCR", "count")).hasMessageContaining("READONLY");
+        follow(first, "n2");
+        assertThat(second.awaitReplication(LIMIT)).isTrue();
+        assertThat(info("n2").number("sync_full")).isZero();
+    }
+
+    @Test
+    void switchover_toAStoppedReplica_leavesThePrimaryWritable() throws Exception {
+        second.stop();
+
+        assertThatThrownBy(this::handOver).isInstanceOf(IOException.class);
+
+        assertThat(call("n1", "INCR", "count")).containsExactly("1");
+        assertThat(first.probe(LIMIT, Duration.ofMillis(50))).isEqualTo(Health.UNACKNOWLEDGED);
+    }
+
+    @Test
+    void primary_thatReturnsEmpty_neverErasesItsReplica() throws Exception {
+        first.kill();
+        SystemPrograms.run("rm", "-r", directory + "/n1/appendonlydir");
+
+        assertThatThrownBy(() -> promote(first, "n2")).hasMessageContaining("does not hold");
+        assertThatThrownBy(first::freeze).hasMessageContaining("does not hold");
+        Instance empty = new Instance(node("n1"));
+        empty.data().clear();
+        empty.start();
+        assertThat(
+                        new Poll(LIMIT)
+                                .until(
+                                        () ->
+                                                info("n1")
+                                                        .fields()
+                                                        .containsKey("errorstat_NOMASTERLINK")))
+                .isTrue();
+        assertThatThrownBy(() -> promote(first, "n2")).hasMessageContaining("does not hold");
+
+        promote(second, "n1");
+        follow(first, "n2");
+        assertThat(call("n1", "GET", "kept")).containsExactly("yes");
+    }
+
+    @Test
+    void positions_orderTheReplicas_alsoAfterARestartOrFlushall() throws Exception {
+        follow(third, "n1");
+        Position behind = third.freeze();
+        try (ValkeyConnection client = connect("n1", "first")) {
+            client.call("SET", "later", "yes");
+            client.call("WAIT", 1, 0);
+        }
+        assertThat(behind.includes(second.freeze())).isFalse();
+
+        follow(second, "n1");
+        assertThat(first.probe(LIMIT, LIMIT)).isEqualTo(Health.ALIVE);
+        second.kill();
+        assertThat(behind.includes(second.freeze())).isFalse();
+
+        promote(second, "n3");
+        call("n2", "FLUSHALL");
+        follow(third, "n2");
+        assertThat(third.freeze().includes(Position.START)).isFalse();
+    }
+
+    @Test
+    void formerPrimary_savesItsLostWrites_andADamagedReplicaIsCopiedAgain() throws Exception {
+        second.freeze();
+        call("n1", "SET", "unreplicated", "yes");
+        open("n1").kill(); // as a restarted daemon does
+        promote(second, "n1");
+        follow(first, "n2");
+        assertThat(call("n1", "MGET", "kept", "unreplicated")).containsExactly("yes");
+        SystemPrograms.run("grep", "-rq", "unreplicated", directory + "/n1/appendonlydir.former");
+
+        first.kill();
+        SystemPrograms.run(
+                "sh",
+                "-c",
+                "truncate -s +512 \"$0\"/n1/appendonlydir/*.incr.aof",
+                directory.toString());
+        follow(first, "n2");
+        assertThat(call("n1", "GET", "kept")).containsExactly("yes");
+    }
+
+    @Test
+    void application_cannotAdminister_andHasTwoPasswordsOnlyDuringAChange() throws Exception {
+        for (String command :
+                List.of("REPLICAOF NO ONE", "CONFIG GET masterauth", "SHUTDOWN", "ACL LIST")) {
+            assertThatThrownBy(() -> call("n2", (Object[]) command.split(" ")))
+                    .hasMessageContaining("NOPERM");
+        }
+        OwnedDatabase owner = OwnedDatabase.of(set.settings()).orElseThrow();
+        first.changePassword(
+                new PasswordChange(owner, PasswordChange.Stage.CHANGE, "first", "next"));
+        first.restoreAccess();
+        secrets.putAll(Map.of("app", "next", "app.old", "first"));
+        second.restoreAccess();
+        for (String name : List.of("n1", "n2")) {
+            connect(name, "first").close();
+            connect(name, "next").close();
+        }
+
+        secrets.remove("app.old");
+        second.restoreAccess();
+        assertThatThrownBy(() -> connect("n2", "first")).hasMessageContaining("WRONGPASS");
+    }
+
+    @Test
+    void fullServer_evictsNothing_reportsIt_andStillSwitchesOver() throws Exception {
+        call("n1", "SETRANGE", "large", 8 << 20, "x");
+        set = set.with(set.settings().withParameters(Map.of("maxmemory", "4mb")));
+        first.admitServers();
+
+        assertThatThrownBy(() -> call("n1", "SET", "more", "x")).hasMessageContaining("OOM");
+        assertThat(((Observation.Primary) first.observe()).problem()).contains("maxmemory");
+        Position end = handOver();
+        assertThat(second.freeze().includes(end)).isTrue();
+        promote(second, "n1");
+        assertThat(call("n2", "DBSIZE")).containsExactly("2");
+        assertThat(info("n1").number("maxmemory")).isEqualTo(4 << 20);
+    }
+
+    @Test
+    void backup_isRestoredAsThePrimaryOfANewSet() throws Exception {
+        BackupEngine target = ValkeyBackups.open(node("n3"));
+        Path work = directory.resolve("work");
+        target.account().createDirectory(work, "rwx------");
+        target.account().createDirectory(target.dataDirectory(), "rwx------");
+        BackupEngine.Dump dump = ValkeyBackups.open(node("n1")).dump(work);
+        ProcessBuilder source = new ProcessBuilder(dump.command());
+        source.environment().putAll(dump.environment());
+        for (Process process :
+                ProcessBuilder.startPipeline(
+                        List.of(
+                                source,
+                                new ProcessBuilder(target.unpack(target.dataDirectory()))))) {
+            assertThat(process.waitFor()).isZero();
+        }
+
+        BackupEngine.Recovered recovered =
+                target.recover(
+                        work,
+                        target.dataDirectory(),
+                        new BackupEngine.Replay(List.of(), "", OptionalLong.empty()));
+
+        assertThat(recovered.databases()).isOne();
+        assertThat(recovered.lastWriteMs()).isPositive();
+        set = set.withIdentity(third.initialize());
+        promote(third, "n2");
+        assertThat(call("n3", "GET", "kept")).containsExactly("yes");
+        assertThatThrownBy(() -> follow(second, "n3")).hasMessageContaining("does not hold");
+    }
+}
