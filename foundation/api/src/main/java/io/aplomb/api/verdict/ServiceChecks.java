@@ -24,6 +24,9 @@ record ServiceChecks(Facts facts, Problems problems) {
     /** The backend through which a platform's applications reach the replica set of this name. */
     private static final String DATABASE_ROUTE = "database";
 
+    /** The beginning of the names of the routes to Valkey, and of their replica sets. */
+    private static final String VALKEY_ROUTES = "valkey-";
+
     /** More names would make a problem longer than a line. */
     private static final int MAX_NAMES = 3;
 
@@ -101,9 +104,9 @@ record ServiceChecks(Facts facts, Problems problems) {
 
     private boolean hasOwnCheck(BackendStatus backend) {
         boolean route =
-                backend.name().equals(DATABASE_ROUTE)
+                (backend.name().equals(DATABASE_ROUTE) || backend.name().startsWith(VALKEY_ROUTES))
                         && facts.cluster().databases().stream()
-                                .anyMatch(database -> database.name().equals(DATABASE_ROUTE));
+                                .anyMatch(database -> database.name().equals(backend.name()));
         return route
                 || facts.service().applications().stream()
                         .anyMatch(application -> application.isServedBy(backend));

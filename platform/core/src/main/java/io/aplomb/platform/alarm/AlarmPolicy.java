@@ -191,12 +191,9 @@ public final class AlarmPolicy {
         databaseRounds = measured.isPresent() ? databaseRounds + 1 : 0;
         boolean continues =
                 known.databaseFault().isPresent()
-                        || known.alarms().stream()
-                                .anyMatch(
-                                        alarm ->
-                                                alarm.isOpen()
-                                                        && alarm.kind()
-                                                                == Alarm.Kind.DATABASE_DOWN);
+                        || isOpen(
+                                known.alarms(),
+                                new Condition(Alarm.Kind.DATABASE_DOWN, Database.SET));
         return continues || overdue || databaseRounds >= FAULT_ROUNDS ? measured : Optional.empty();
     }
 

@@ -7,6 +7,7 @@ import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
+import io.aplomb.platform.model.Valkey;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -306,6 +307,8 @@ record AgentCall(
         platform.applications().stream()
                 .filter(each -> runsOnAny(each.on()))
                 .forEach(each -> ports.addAll(each.allPorts()));
+        platform.valkeys()
+                .forEach(valkey -> ports.addAll(List.of(valkey.port(), valkey.localPort())));
         application.allPorts().forEach(ports::remove);
         return ports.stream()
                 .filter(each -> each >= FIRST_UNPRIVILEGED_PORT)
@@ -326,7 +329,20 @@ record AgentCall(
         release.ifPresent(path -> variables.put("RELEASE", releaseCopy(path).directory()));
         platform.files().ifPresent(shared -> variables.put("FILES", shared.directory(application)));
         application.database().ifPresent(name -> addDatabase(variables, name));
+        platform.valkeys().stream()
+                .filter(valkey -> valkey.application().equals(application.name()))
+                .forEach(valkey -> addValkey(variables, valkey));
         return variables;
+    }
+
+    private static void addValkey(Map<String, String> variables, Valkey valkey) {
+        String password = "{secret:%s}".formatted(valkey.secret());
+        variables.put("REDIS_HOST", "127.0.0.1");
+        variables.put("REDIS_PORT", Integer.toString(valkey.localPort()));
+        variables.put("REDIS_PASSWORD", password);
+        variables.put(
+                "REDIS_URL",
+                "redis://default:%s@127.0.0.1:%d".formatted(password, valkey.localPort()));
     }
 
     private void addDatabase(Map<String, String> variables, String name) {

@@ -8,6 +8,7 @@ import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.model.Valkey;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.SiteOption;
 import io.aplomb.storage.backup.DestinationSpec;
@@ -188,6 +189,14 @@ public record DataOperations(Platform platform) {
                                                 new Source.SharedVolume(SharedFiles.VOLUME).label(),
                                                 destination,
                                                 Map.of())));
+        for (Valkey valkey : platform.valkeys()) {
+            jobs.add(
+                    new JobSpec(
+                            valkey.set(),
+                            new Source.Database(valkey.set()).label(),
+                            destination,
+                            Map.of(JobOption.ARCHIVE_EVERY.label(), "off")));
+        }
         jobs.add(new JobSpec(STATE_JOB, new Source.Cluster().label(), destination, Map.of()));
         return jobs;
     }

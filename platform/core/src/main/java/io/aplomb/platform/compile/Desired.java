@@ -129,6 +129,10 @@ public record Desired(
             } else if (!route.isEmpty()) {
                 own.put(HAPROXY, MARKER + route);
             }
+            String valkey = ValkeyRoutes.of(platform, machine);
+            if (!valkey.isEmpty()) {
+                own.put(HAPROXY, ValkeyRoutes.copied(valkey, own.getOrDefault(HAPROXY, "")));
+            }
             files.put(machine, own);
         }
         return files;
@@ -203,6 +207,7 @@ public record Desired(
                                     .forEach(name -> secrets.add(database.secret(name)));
                         });
         instances.forEach(each -> secrets.addAll(references(each.commands().toString())));
+        platform.valkeys().forEach(valkey -> secrets.remove(valkey.secret()));
         return secrets;
     }
 
@@ -211,8 +216,8 @@ public record Desired(
     }
 
     /**
-     * Returns the secrets that each site needs for itself: those of backups, alerts, DNS and the
-     * provider.
+     * Returns the secrets that each site needs for itself: those of Valkey, backups, alerts, DNS
+     * and the provider.
      */
     public Set<String> siteSecrets() {
         Set<String> names = new TreeSet<>(references(platform.alerts().webhooks().toString()));
@@ -220,6 +225,7 @@ public record Desired(
         platform.entry().move().map(Desired::references).ifPresent(names::addAll);
         platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
         platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);
+        platform.valkeys().forEach(valkey -> names.add(valkey.secret()));
         return names;
     }
 

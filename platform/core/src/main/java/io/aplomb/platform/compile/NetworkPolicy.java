@@ -119,6 +119,9 @@ public record NetworkPolicy(
         }
         platform.database()
                 .ifPresent(database -> ports.addAll(databasePorts(platform, database, machine)));
+        platform.valkeys().stream()
+                .filter(valkey -> valkey.on().contains(machine))
+                .forEach(valkey -> ports.add(InternalPort.tcp(valkey.port())));
         return InternalPort.merge(ports);
     }
 

@@ -77,6 +77,30 @@ public sealed interface Operation {
         }
     }
 
+    /** Performs an operation of the database in a replica set of Valkey instead. */
+    record InValkey(String set, Operation operation) implements Operation {
+        @Override
+        public String key() {
+            return set + ":" + operation.key();
+        }
+
+        @Override
+        public String description() {
+            return switch (operation) {
+                case CreateSet it ->
+                        "set up %s on %s".formatted(set, String.join(", ", it.spec().nodes()));
+                case AddReplica it -> "add a replica of %s on %s".formatted(set, it.node());
+                case RemoveReplica it -> "remove the server of %s on %s".formatted(set, it.node());
+                default -> "change the settings of " + set;
+            };
+        }
+
+        @Override
+        public boolean repeats(Operation earlier) {
+            return earlier instanceof InValkey it && operation.repeats(it.operation);
+        }
+    }
+
     /** Adds a replica to the set. */
     record AddReplica(String node) implements Operation {
         @Override

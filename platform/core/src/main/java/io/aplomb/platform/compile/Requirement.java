@@ -55,6 +55,7 @@ public record Requirement(
             }
         }
         platform.database().ifPresent(each -> all.database(platform, each));
+        platform.valkeys().forEach(valkey -> all.valkey(valkey.on()));
         platform.files().ifPresent(each -> all.files(platform, each));
         platform.backups().ifPresent(each -> all.backups(platform, each));
         if (platform.entry().tls().orElse(null) instanceof Entry.Certificate(String path)
@@ -169,6 +170,7 @@ public record Requirement(
                                 "/usr/pgsql-*/bin/postgres",
                                 "/usr/local/pgsql/bin/postgres",
                                 "postgres");
+                case VALKEY -> valkey(on);
                 case MYSQL -> install(on, "mysql-server", "mysqld", "/usr/libexec/mysqld");
                 case MARIADB, GALERA ->
                         install(on, "mariadb-server", "mariadbd", "/usr/libexec/mariadbd");
@@ -185,6 +187,15 @@ public record Requirement(
                     install(platform.witness().stream().toList(), "galera-arbitrator-4", "garbd");
                 }
             }
+        }
+
+        /** Debian 12 has no package of Valkey. */
+        void valkey(List<String> on) {
+            add(
+                    on,
+                    "the package valkey-server or redis-server",
+                    Optional.of("redis-server"),
+                    List.of("valkey-server", "redis-server"));
         }
 
         void files(Platform platform, SharedFiles files) {

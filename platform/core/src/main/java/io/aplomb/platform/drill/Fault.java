@@ -4,6 +4,7 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.model.Valkey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +13,8 @@ import java.util.Locale;
 /**
  * One event of a drill.
  *
- * @param subject the instance, the machine or its role; empty where the cluster's state decides
+ * @param subject the instance, the Valkey set, the machine or its role; empty where the cluster's
+ *     state decides
  */
 public record Fault(Kind kind, String subject) {
     /** The subject of the second event of the kind {@link Kind#SITE}. */
@@ -93,6 +95,11 @@ public record Fault(Kind kind, String subject) {
             return names.contains(label()) || (isLasting() && names.contains(LASTING));
         }
 
+        /** Returns whether it fails no database server and no machine, so Valkey loses nothing. */
+        public boolean sparesData() {
+            return this == SWITCHOVER || this == ADDRESS || this == APPLICATION || this == BALANCER;
+        }
+
         /** Returns whether a drill causes it without being asked to. */
         public boolean isDefault() {
             return this != HANG && this != NETWORK && !needsDisks() && !isLasting();
@@ -162,6 +169,12 @@ public record Fault(Kind kind, String subject) {
         if (platform.link().isPresent()) {
             faults.add(new Fault(Kind.SITE, ""));
             faults.add(new Fault(Kind.SITE, FAILBACK));
+        }
+        for (Valkey valkey : platform.valkeys()) {
+            if (valkey.on().size() > 1) {
+                faults.add(new Fault(Kind.SWITCHOVER, valkey.set()));
+            }
+            faults.add(new Fault(Kind.DATABASE, valkey.set()));
         }
         faults.addAll(lasting(desired));
         faults.sort(Comparator.comparing(Fault::kind));

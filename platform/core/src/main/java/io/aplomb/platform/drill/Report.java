@@ -28,6 +28,7 @@ public record Report(
      * @param kind the label of its {@link Fault.Kind}
      * @param writes the rows; empty without a database
      * @param fileWrites the appends to the shared files; empty without those
+     * @param valkeyWrites the writes to all Valkey sets, of which a failure may lose the last
      * @param sessions empty unless the balancers move database sessions, and all have answered
      * @param service empty if the event moves the service to another site
      * @param recoveryMs the time until every part was in service again
@@ -41,6 +42,7 @@ public record Report(
             Requests requests,
             Optional<Writes> writes,
             Optional<Writes> fileWrites,
+            Optional<Writes> valkeyWrites,
             Optional<Sessions> sessions,
             Optional<Service> service,
             long recoveryMs,
@@ -68,6 +70,7 @@ public record Report(
                     requests,
                     writes,
                     fileWrites,
+                    valkeyWrites,
                     sessions,
                     measured,
                     recoveryMs,
@@ -80,6 +83,11 @@ public record Report(
             return problem.isEmpty()
                     && violations.isEmpty()
                     && allWrites().allMatch(each -> each.unannounced() == 0);
+        }
+
+        /** Returns the number of acknowledged writes that Valkey has lost. */
+        public long lostInValkey() {
+            return valkeyWrites.map(Writes::lost).orElse(0L);
         }
 
         Stream<Writes> allWrites() {
@@ -130,6 +138,15 @@ public record Report(
      */
     public record Writes(
             long acknowledged, long pauseMs, long lost, Optional<Announced> announced) {
+        /** Returns the sums and the longer pause, without an announcement. */
+        public Writes plus(Writes other) {
+            return new Writes(
+                    acknowledged + other.acknowledged,
+                    Math.max(pauseMs, other.pauseMs),
+                    lost + other.lost,
+                    Optional.empty());
+        }
+
         /** Returns the number of lost writes that no announcement covers. */
         public long unannounced() {
             return lost - announced.map(Announced::lost).orElse(0L);

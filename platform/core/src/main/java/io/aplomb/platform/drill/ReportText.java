@@ -37,6 +37,9 @@ public final class ReportText {
                 + trial.fileWrites()
                         .map(each -> ", %s file writes lost".formatted(lost(each)))
                         .orElse("")
+                + trial.valkeyWrites()
+                        .map(writes -> ", %s Valkey writes lost".formatted(lost(writes)))
+                        .orElse("")
                 + lasting(trial)
                         .map(
                                 each ->
@@ -72,6 +75,10 @@ public final class ReportText {
         return "Drill of %s, %s".formatted(report.platform(), report.startedAt());
     }
 
+    private static boolean hasValkey(Report report) {
+        return report.trials().stream().anyMatch(trial -> trial.valkeyWrites().isPresent());
+    }
+
     private static boolean hasFiles(Report report) {
         return report.trials().stream().anyMatch(each -> each.fileWrites().isPresent());
     }
@@ -83,6 +90,9 @@ public final class ReportText {
         columns.addAll(List.of("Write pause", "Lost writes"));
         if (hasFiles(report)) {
             columns.addAll(List.of("File pause", "Lost in files"));
+        }
+        if (hasValkey(report)) {
+            columns.addAll(List.of("Valkey pause", "Lost in Valkey"));
         }
         columns.add("Recovery");
         if (hasLasting(report)) {
@@ -105,6 +115,9 @@ public final class ReportText {
         cells.addAll(cells(trial.writes()));
         if (hasFiles(report)) {
             cells.addAll(cells(trial.fileWrites()));
+        }
+        if (hasValkey(report)) {
+            cells.addAll(cells(trial.valkeyWrites()));
         }
         cells.add(trial.problem().isEmpty() ? seconds(trial.recoveryMs()) : "none");
         if (hasLasting(report)) {
@@ -194,13 +207,18 @@ public final class ReportText {
         }
         boolean wrote =
                 report.trials().stream().flatMap(Report.Trial::allWrites).findAny().isPresent();
-        return "Passed: the platform recovered from %d event(s)%s%s."
+        long lostInValkey = report.trials().stream().mapToLong(Report.Trial::lostInValkey).sum();
+        return "Passed: the platform recovered from %d event(s)%s%s%s."
                 .formatted(
                         report.trials().size(),
-                        wrote ? ", and lost no acknowledged write" : "",
+                        wrote || hasValkey(report) ? ", and lost no acknowledged write" : "",
                         report.lostWrites() > 0
                                 ? " other than %d that the takeover announced"
                                         .formatted(report.lostWrites())
+                                : "",
+                        lostInValkey > 0
+                                ? ", apart from %d that Valkey had not yet replicated"
+                                        .formatted(lostInValkey)
                                 : "");
     }
 

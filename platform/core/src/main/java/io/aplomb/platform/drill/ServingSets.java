@@ -140,7 +140,9 @@ record ServingSets(Platform platform, Set<Set<String>> complete) {
                 fault ->
                         fault.kind() == Kind.HANG_BRICK
                                 || platform.database().stream()
-                                        .anyMatch(database -> stops(fault, database.port())));
+                                        .anyMatch(database -> stops(fault, database.port()))
+                                || platform.valkeys().stream()
+                                        .anyMatch(valkey -> stops(fault, valkey.port())));
     }
 
     /**
@@ -157,6 +159,9 @@ record ServingSets(Platform platform, Set<Set<String>> complete) {
             if (!hasEnough(machines, database.on(), needed)) {
                 return false;
             }
+        }
+        if (!platform.valkeys().stream().allMatch(valkey -> hasEnough(machines, valkey.on(), 1))) {
+            return false;
         }
         List<String> bricks =
                 new ArrayList<>(platform.files().map(SharedFiles::on).orElse(List.of()));

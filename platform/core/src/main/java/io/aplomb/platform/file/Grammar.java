@@ -394,7 +394,11 @@ final class Grammar {
             new Section(
                     required(
                             "engine",
-                            new Choice(Arrays.stream(Engine.values()).map(Engine::label).toList()),
+                            new Choice(
+                                    Arrays.stream(Engine.values())
+                                            .filter(engine -> engine != Engine.VALKEY)
+                                            .map(Engine::label)
+                                            .toList()),
                             "The database server."),
                     required(
                             "on",
@@ -424,6 +428,22 @@ final class Grammar {
                                     new Scalar()),
                             "Parameters of the servers, such as max_connections."),
                     optional("options", databaseOptions(), "Options of aplomb db set."));
+
+    private static final Section VALKEY =
+            new Section(
+                    required("on", MACHINES, "The servers. The first is the first primary."),
+                    optional(
+                            "applications",
+                            new Many(NAME),
+                            "The applications that get REDIS_URL. Default: all."),
+                    optional(
+                            "ports",
+                            new Named(NAME, PORT),
+                            "The servers' port, by application. Default: one from 16000 to 16998."),
+                    optional(
+                            "settings",
+                            new Named(new Text("[a-z-]+", "a name in lower case"), new Scalar()),
+                            "Parameters of the servers, such as maxmemory."));
 
     private static final Section FILES =
             new Section(
@@ -554,6 +574,8 @@ final class Grammar {
                             new Named(NAME, APPLICATION),
                             "The applications, by name."),
                     optional("database", DATABASE, "A replicated database."),
+                    optional(
+                            "valkey", VALKEY, "A replicated Valkey or Redis for each application."),
                     optional("files", FILES, "A directory that the applications share."),
                     optional(
                             "backups",

@@ -105,6 +105,8 @@ public final class PlatformReader {
                         mainEntry(machines, applications),
                         applications,
                         database,
+                        valkey().map(reader -> reader.read(machines, applications))
+                                .orElse(List.of()),
                         root.get("files").map(data::files),
                         root.get("backups").map(data::backups),
                         root.get("alerts").map(PlatformReader::alerts).orElse(Alerts.NONE),
@@ -259,6 +261,7 @@ public final class PlatformReader {
                                 .read(machines, site, on, main.applications()),
                         main.applications().stream().map(each -> each.movedTo(on)).toList(),
                         main.database().map(each -> each.movedTo(databaseServers)),
+                        main.valkeys().stream().map(valkey -> valkey.movedTo(on)).toList(),
                         main.files().map(each -> each.movedTo(fileServers)),
                         Optional.empty(),
                         main.alerts(),
@@ -336,7 +339,12 @@ public final class PlatformReader {
         }
     }
 
+    private Optional<ValkeyReader> valkey() {
+        return root.get("valkey").map(section -> new ValkeyReader(yaml, section));
+    }
+
     private void checkPorts(Platform platform, SiteMachines machines) {
+        valkey().ifPresent(reader -> reader.reservePorts(platform, machines));
         for (int port : platform.entryPorts()) {
             machines.reserve(root, platform.entry().balancers(), port, "the load balancer");
         }

@@ -27,6 +27,7 @@ public record Platform(
         Entry entry,
         List<Application> applications,
         Optional<Database> database,
+        List<Valkey> valkeys,
         Optional<SharedFiles> files,
         Optional<Backups> backups,
         Alerts alerts,
@@ -39,6 +40,7 @@ public record Platform(
     public Platform {
         machines = Collections.unmodifiableMap(new LinkedHashMap<>(machines));
         applications = List.copyOf(applications);
+        valkeys = List.copyOf(valkeys);
     }
 
     /** Returns the address of a machine of this site. */
@@ -101,6 +103,7 @@ public record Platform(
                 entry.withoutMove(),
                 applications.stream().map(Application::unlimited).toList(),
                 database.map(each -> each.withDataDirectory("/srv/database/data")),
+                valkeys,
                 files.map(SharedFiles::onRootDisk),
                 kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),
                 kept.contains(LabPart.ALERTS) ? alerts.inLab() : Alerts.NONE,

@@ -26,15 +26,15 @@ public final class CommandLines {
             case Step.Change it -> it.change().commands();
             case Step.Link it -> List.of(arguments("site link " + it.address()));
             case Step.Unlink it -> it.peer().isPresent() ? line("site unlink") : List.of();
-            case Step.Perform it -> of(it.operation());
+            case Step.Perform it -> of(it.operation(), Database.SET);
             case Step.Forget it -> List.of(arguments(removal(it.operation())));
             default -> List.of();
         };
     }
 
-    private static List<List<String>> of(Operation operation) {
-        String set = Database.SET;
+    private static List<List<String>> of(Operation operation, String set) {
         return switch (operation) {
+            case Operation.InValkey it -> of(it.operation(), it.set());
             case Operation.CreateSet it ->
                     line(
                             it.copy()
@@ -106,6 +106,7 @@ public final class CommandLines {
      */
     static String settings(Operation operation) {
         return switch (operation) {
+            case Operation.InValkey it -> settings(it.operation());
             case Operation.CreateSet it ->
                     "--engine " + it.spec().engine() + options(it.spec().options());
             case Operation.CreateVolume it ->
@@ -130,6 +131,7 @@ public final class CommandLines {
     /** Returns the command that ends what an operation has set up. */
     static String removal(Operation operation) {
         return switch (operation) {
+            case Operation.InValkey it -> removal(it.operation());
             case Operation.CreateSet it -> "resource delete " + it.spec().name();
             case Operation.CreateVolume it -> "volume remove " + it.spec().name();
             case Operation.CreateJob it -> "backup remove " + it.spec().name();

@@ -4,6 +4,7 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.ValkeyRoutes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -76,15 +77,21 @@ final class FileSteps {
                 desired.platform().applicationMachines(),
                 machine -> {
                     String text = current(machine, Desired.HAPROXY);
+                    String valkey = ValkeyRoutes.of(desired.platform(), machine);
+                    if (text.isEmpty() && !valkey.isEmpty()) {
+                        text = Desired.MARKER + desired.accessRing(machine);
+                    }
                     // A route with other options is replaced later, with the whole file.
-                    return text.contains(route)
-                                    || (text.contains(Desired.MARKER)
-                                            && text.contains("\nlisten database\n"))
-                            ? text
-                            : text
-                                    + (text.contains(Desired.MARKER) ? "" : Desired.MARKER)
-                                    + (text.isEmpty() ? desired.accessRing(machine) : "")
-                                    + route;
+                    String routed =
+                            text.contains(route)
+                                            || (text.contains(Desired.MARKER)
+                                                    && text.contains("\nlisten database\n"))
+                                    ? text
+                                    : text
+                                            + (text.contains(Desired.MARKER) ? "" : Desired.MARKER)
+                                            + (text.isEmpty() ? desired.accessRing(machine) : "")
+                                            + route;
+                    return ValkeyRoutes.copied(valkey, routed);
                 },
                 false);
     }
@@ -145,7 +152,10 @@ final class FileSteps {
         if (!retired
                 && (current.contains(route) || current.contains(Desired.formerRoute(route)))
                 && !text.contains(route)) {
-            return (text.isEmpty() ? Desired.MARKER : text) + route;
+            text = (text.isEmpty() ? Desired.MARKER : text) + route;
+        }
+        if (!retired) {
+            text = ValkeyRoutes.copied(current, text);
         }
         return text.isEmpty() && !current.contains(Desired.MARKER) ? current : text;
     }

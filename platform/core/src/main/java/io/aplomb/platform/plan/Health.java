@@ -18,6 +18,7 @@ import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.model.Valkey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -156,9 +157,32 @@ public final class Health {
 
     /** Returns the status of the platform's replica set. */
     public static Optional<DatabaseStatus> database(PlatformSnapshot snapshot) {
+        return set(snapshot, Database.SET);
+    }
+
+    /** Returns the status of the applications' Valkey sets. */
+    static List<DatabaseStatus> valkeys(PlatformSnapshot snapshot) {
+        return cluster(snapshot).stream()
+                .flatMap(cluster -> cluster.databases().stream())
+                .filter(set -> set.name().startsWith(Valkey.PREFIX))
+                .toList();
+    }
+
+    /** Returns the status of the platform's database and of its Valkey sets. */
+    public static List<DatabaseStatus> sets(PlatformSnapshot snapshot) {
+        return Stream.concat(database(snapshot).stream(), valkeys(snapshot).stream()).toList();
+    }
+
+    /** Returns the name of a replica set in a message. */
+    public static String title(String set) {
+        return set.equals(Database.SET) ? "the database" : set;
+    }
+
+    /** Returns the status of a replica set. */
+    public static Optional<DatabaseStatus> set(PlatformSnapshot snapshot, String name) {
         return cluster(snapshot).stream()
                 .flatMap(each -> each.databases().stream())
-                .filter(each -> each.name().equals(Database.SET))
+                .filter(each -> each.name().equals(name))
                 .findFirst();
     }
 
@@ -174,9 +198,13 @@ public final class Health {
      * Returns what keeps the database from serving with all its replicas; empty if nothing does.
      */
     public static Optional<String> databaseProblem(PlatformSnapshot snapshot) {
-        DatabaseStatus status = database(snapshot).orElse(null);
+        return setProblem(snapshot, Database.SET);
+    }
+
+    static Optional<String> setProblem(PlatformSnapshot snapshot, String name) {
+        DatabaseStatus status = set(snapshot, name).orElse(null);
         if (status == null || !(status.phase() == DatabasePhase.SERVING || status.isPassive())) {
-            return Optional.of("the database has no primary");
+            return Optional.of(title(name) + " has no primary");
         }
         return status.members().stream()
                 .filter(
@@ -185,13 +213,14 @@ public final class Health {
                                         && each.state() != MemberState.STREAMING)
                 .map(
                         each ->
-                                "the database's replica on %s is %s"
+                                title(name)
+                                        + "'s replica on %s is %s"
                                                 .formatted(each.node(), each.state())
                                         + (each.problem().isEmpty() ? "" : ": " + each.problem()))
                 .findFirst()
                 .or(
                         () ->
-                                Optional.of("the database would not fail over")
+                                Optional.of(title(name) + " would not fail over")
                                         .filter(
                                                 _ ->
                                                         !status.isPassive()
@@ -224,6 +253,8 @@ public final class Health {
                     .forEach(each -> problems.add(each.id() + " is not running"));
         }
         platform.database().flatMap(_ -> databaseProblem(snapshot)).ifPresent(problems::add);
+        platform.valkeys()
+                .forEach(valkey -> setProblem(snapshot, valkey.set()).ifPresent(problems::add));
         volume(snapshot)
                 .filter(each -> each.state() != VolumeState.HEALTHY)
                 .ifPresent(each -> problems.add("the shared files are " + each.state()));

@@ -92,6 +92,19 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
         return new Journal(entries, all);
     }
 
+    /** Returns the name of the secret with the password of one of the platform's Valkey sets. */
+    public Optional<String> valkeySecret(String set) {
+        for (Entry entry : entries.values()) {
+            if (entry.operation()
+                            instanceof Operation.InValkey(String name, Operation.CreateSet creation)
+                    && name.equals(set)) {
+                return Optional.ofNullable(
+                        creation.spec().options().get(Option.PASSWORD_SECRET.label()));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the name of the secret with the password of the platform's own database. */
     public Optional<String> databaseSecret() {
         return find(Operation.CreateSet.KEY)

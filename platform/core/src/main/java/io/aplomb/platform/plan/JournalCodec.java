@@ -56,6 +56,11 @@ public final class JournalCodec {
         JournalProto.Entry.Builder out = JournalProto.Entry.newBuilder();
         return switch (operation) {
             case Operation.CreateSet it -> out.setCreateSet(write(it.spec()).setCopy(it.copy()));
+            case Operation.InValkey it ->
+                    out.setInValkey(
+                            JournalProto.InValkey.newBuilder()
+                                    .setSet(it.set())
+                                    .setEntry(write(it.operation())));
             case Operation.AddReplica it -> out.setAddReplica(it.node());
             case Operation.RemoveReplica it -> out.setRemoveReplica(it.node());
             case Operation.SetParameters it -> out.setSetParameters(write(it.parameters()));
@@ -193,6 +198,7 @@ public final class JournalCodec {
     private static @Nullable Operation read(JournalProto.Entry it) {
         return switch (it.getOperationCase()) {
             case CREATE_SET -> read(it.getCreateSet());
+            case IN_VALKEY -> read(it.getInValkey());
             case ADD_REPLICA -> new Operation.AddReplica(it.getAddReplica());
             case REMOVE_REPLICA -> new Operation.RemoveReplica(it.getRemoveReplica());
             case SET_PARAMETERS ->
@@ -220,6 +226,11 @@ public final class JournalCodec {
             case RUN_RELEASE -> read(it.getRunRelease());
             case OPERATION_NOT_SET -> null;
         };
+    }
+
+    private static @Nullable Operation read(JournalProto.InValkey it) {
+        Operation operation = read(it.getEntry());
+        return operation == null ? null : new Operation.InValkey(it.getSet(), operation);
     }
 
     private static Operation read(JournalProto.CreateSet it) {

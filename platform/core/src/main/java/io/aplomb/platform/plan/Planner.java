@@ -106,6 +106,7 @@ final class Planner {
         files.accessLogs();
         uploads();
         data.create();
+        new ValkeySteps(draft).create();
         boolean shared = isShared() && performAll(operations.siteData(desired.secrets()));
         files.routeToDatabase();
         deployment.prepare();
@@ -136,6 +137,7 @@ final class Planner {
         instances.retire();
         files.formerRoutes();
         data.remove();
+        new ValkeySteps(draft).remove();
         if (platform.link().isPresent()
                 && !platform.isRecoverySite()
                 && (shared || !observed.isLinked())) {
@@ -191,6 +193,7 @@ final class Planner {
         missing.removeAll(observed.secrets());
         missing.removeAll(restored);
         Set<String> generated = new TreeSet<>();
+        platform.valkeys().forEach(valkey -> generated.add(valkey.secret()));
         platform.database()
                 .ifPresent(
                         database -> {

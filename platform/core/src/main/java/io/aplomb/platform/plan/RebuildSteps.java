@@ -106,6 +106,7 @@ record RebuildSteps(Draft draft) {
         if (!Rebuild.hasBegun(journal)
                 && (!journal.entries().isEmpty()
                         || observed.database().isPresent()
+                        || !Health.valkeys(observed.snapshot()).isEmpty()
                         || observed.hasVolume())) {
             draft.obstacles.add(
                     "this cluster has a platform, a database or a volume, and a rebuild needs clean machines; to replace live data, use aplomb backup restore");
@@ -163,7 +164,7 @@ record RebuildSteps(Draft draft) {
 
     /** Adds the step that sets up the replica set on the restored data, unless it is done. */
     void database(ReplicaSetSpec wanted) {
-        point(DataOperations.DATABASE_JOB)
+        point(wanted.name())
                 .ifPresent(
                         point -> {
                             Map<String, String> former =

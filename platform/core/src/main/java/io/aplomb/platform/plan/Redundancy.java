@@ -12,7 +12,6 @@ import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.SharedFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +41,7 @@ public record Redundancy(PlatformSnapshot snapshot, Element cib) {
             found.add(new Shortfall("", cluster.trouble(), "aplomb status"));
         }
         cluster.nodes().forEach(each -> machine(each).ifPresent(found::add));
-        Health.database(snapshot).ifPresent(each -> found.addAll(database(each)));
+        Health.sets(snapshot).forEach(each -> found.addAll(database(each)));
         Health.volume(snapshot).ifPresent(each -> found.addAll(files(each)));
         for (Instance each : Health.isActive(snapshot) ? Instance.all(cib) : List.<Instance>of()) {
             Health.problem(snapshot, each)
@@ -88,10 +87,11 @@ public record Redundancy(PlatformSnapshot snapshot, Element cib) {
     }
 
     private List<Shortfall> database(DatabaseStatus set) {
-        String advice = "aplomb db explain " + Database.SET;
+        String advice = "aplomb db explain " + set.name();
+        String title = Health.title(set.name());
         List<Shortfall> found = new ArrayList<>();
         if (set.phase() != DatabasePhase.SERVING && !set.isPassive()) {
-            return List.of(new Shortfall("", "the database has no primary", advice));
+            return List.of(new Shortfall("", title + " has no primary", advice));
         }
         set.members().stream()
                 .filter(
@@ -103,11 +103,13 @@ public record Redundancy(PlatformSnapshot snapshot, Element cib) {
                                 found.add(
                                         new Shortfall(
                                                 each.node(),
-                                                "the database's replica on %s is %s"
-                                                        .formatted(each.node(), each.state()),
+                                                title
+                                                        + "'s replica on %s is %s"
+                                                                .formatted(
+                                                                        each.node(), each.state()),
                                                 advice)));
         if (found.isEmpty()) {
-            Health.databaseProblem(snapshot)
+            Health.setProblem(snapshot, set.name())
                     .ifPresent(text -> found.add(new Shortfall("", text, advice)));
         }
         return found;

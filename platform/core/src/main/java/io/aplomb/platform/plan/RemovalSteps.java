@@ -28,7 +28,7 @@ record RemovalSteps(Draft draft) {
                 steps.add(new Step.CheckFiles(name));
             }
         }
-        draft.initial.database().ifPresent(set -> steps.addAll(replicas(set)));
+        Health.sets(draft.initial.snapshot()).forEach(set -> steps.addAll(replicas(set)));
         for (Instance each : Instance.all(draft.initial.cib())) {
             if (draft.lost.contains(each.machine())) {
                 draft.initial
@@ -95,11 +95,20 @@ record RemovalSteps(Draft draft) {
                     "a database server cannot be removed while its site is the standby");
         } else if (!lost.isEmpty() && (!set.hasPrimary() || lost.contains(set.primary()))) {
             draft.obstacles.add(
-                    "the database has no primary, so %s may have the only good copy; see: aplomb db explain %s"
-                            .formatted(String.join(" or ", lost), Database.SET));
+                    "%s has no primary, so %s may have the only good copy; see: aplomb db explain %s"
+                            .formatted(
+                                    Health.title(set.name()),
+                                    String.join(" or ", lost),
+                                    set.name()));
         }
         return lost.stream()
-                .<Step>map(each -> new Step.Perform(new Operation.RemoveReplica(each)))
+                .<Operation>map(Operation.RemoveReplica::new)
+                .map(
+                        removal ->
+                                set.name().equals(Database.SET)
+                                        ? removal
+                                        : new Operation.InValkey(set.name(), removal))
+                .<Step>map(Step.Perform::new)
                 .toList();
     }
 

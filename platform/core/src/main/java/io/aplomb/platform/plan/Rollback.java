@@ -57,6 +57,11 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
         return switch (operation) {
             case Operation.SetParameters _ when hadSet ->
                     Optional.of(known.orElse(new Operation.SetParameters(Map.of())));
+            case Operation.InValkey(String set, Operation.SetParameters _) ->
+                    Optional.of(
+                            known.orElse(
+                                    new Operation.InValkey(
+                                            set, new Operation.SetParameters(Map.of()))));
             case Operation.ConfigureSet _ when hadSet ->
                     Optional.of(
                             known.orElse(new DataOperations(desired.platform()).defaultOptions()));

@@ -9,7 +9,6 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.model.Database;
 import io.aplomb.storage.drbd.DrbdVolume;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Volume;
@@ -40,7 +39,7 @@ public final class ServiceNeeds {
     private final Set<String> applicationMachines = new HashSet<>();
     private final Set<String> exempt = new HashSet<>();
     private final List<Instance> instances;
-    private final boolean databaseHeld;
+    private final Set<String> unmanaged;
 
     /** Reads the applications, the entry address and the administrator's settings from a CIB. */
     public ServiceNeeds(Element cib, List<String> machines, OffsetDateTime now) {
@@ -60,7 +59,7 @@ public final class ServiceNeeds {
                 Definition.find(cib, Desired.ADDRESS)
                         .map(address -> anyActive(address.machines().stream()));
         ManagedResources managed = ManagedResources.of(cib, "", now);
-        databaseHeld = managed.unmanaged().contains(Database.SET);
+        unmanaged = Set.copyOf(managed.unmanaged());
         exempt.addAll(managed.nodesInMaintenance());
         machines.stream()
                 .filter(machine -> Definition.hasAttribute(cib, machine, IGNORE_PATHS, "true"))
@@ -77,6 +76,7 @@ public final class ServiceNeeds {
      */
     public Requirements with(
             Optional<ReplicaSet> database,
+            List<ReplicaSet> valkeys,
             List<Volume> volumes,
             List<DrbdVolume> devices,
             Set<String> excluded,
@@ -92,6 +92,12 @@ public final class ServiceNeeds {
                     parts.add(completeCopies(set, excluded));
                     preferred.add(set.primary());
                 });
+        for (ReplicaSet set : valkeys) {
+            parts.add(completeCopies(set, excluded));
+            if (active.isEmpty()) {
+                preferred.add(set.primary());
+            }
+        }
         for (Volume volume : volumes) {
             volume.definition().sets().forEach(bricks -> parts.add(completeCopies(volume, bricks)));
         }
@@ -155,7 +161,8 @@ public final class ServiceNeeds {
     private Part completeCopies(ReplicaSet set, Set<String> excluded) {
         List<Set<String>> copies = new ArrayList<>(List.of(Set.of(set.primary())));
         // A replica reports a problem once its primary is gone, which must not undo the exclusion.
-        if (!databaseHeld && (set.isProtected() || excluded.contains(set.primary()))) {
+        if (!unmanaged.contains(set.name())
+                && (set.isProtected() || excluded.contains(set.primary()))) {
             if (set.isGalera()) {
                 set.replicas().stream()
                         .filter(member -> set.isVoter(member.node()) && member.tags().promotable())

@@ -5,6 +5,7 @@ import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Valkey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,6 +49,15 @@ public final class SinglePoints {
             }
         }
         platform.database().ifPresent(database -> addDatabase(found, database));
+        platform.valkeys().stream()
+                .map(Valkey::on)
+                .filter(on -> on.size() == 1)
+                .findFirst()
+                .ifPresent(
+                        on ->
+                                found.add(
+                                        on.getFirst()
+                                                + ": the only Valkey server at this site; add one"));
         platform.files()
                 .filter(files -> !files.isVolume())
                 .ifPresent(

@@ -18,6 +18,7 @@ class ReportTest {
                         new Report.Requests(80, 0, 0, 0, 40, ""),
                         Optional.of(new Report.Writes(70, 100, 0, Optional.empty())),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.of(Report.Sessions.NONE),
                         Optional.empty(),
                         1500,
@@ -29,6 +30,7 @@ class ReportTest {
                         "cut n1",
                         new Report.Requests(300, 2, 40, 3000, 3100, "Connection reset"),
                         Optional.of(new Report.Writes(200, 6000, lost, Optional.empty())),
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.of(new Report.Sessions(7, 1)),
                         Optional.empty(),
@@ -103,6 +105,26 @@ class ReportTest {
         assertThat(List.of(report(3, ""), report(0, "n1 is off"))).noneMatch(Report::passed);
     }
 
+    @Test
+    void lossInValkey_isCounted_andDoesNotFailTheDrill() {
+        Report.Trial trial =
+                new Report.Trial(
+                        "machine",
+                        "cut n1",
+                        new Report.Requests(80, 0, 0, 0, 40, ""),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(new Report.Writes(90, 3000, 2, Optional.empty())),
+                        Optional.empty(),
+                        Optional.empty(),
+                        1500,
+                        "",
+                        List.of());
+
+        assertThat(ReportText.of(new Report("portal", "", 900, List.of(trial), List.of())))
+                .contains("LOST IN VALKEY", "2 of 90", "Passed", "apart from 2 that Valkey");
+    }
+
     private static Report siteLoss(long lostInFiles) {
         Optional<Report.Announced> announced = Optional.of(new Report.Announced("00:05Z", 30, 12));
         Report.Trial trial =
@@ -112,6 +134,7 @@ class ReportTest {
                         new Report.Requests(300, 200, 0, 10_000, 15_000, "status 503"),
                         Optional.of(new Report.Writes(200, 6000, 0, Optional.empty())),
                         Optional.of(new Report.Writes(90, 9000, lostInFiles, announced)),
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
                         20_000,

@@ -160,7 +160,20 @@ final class RunningSite {
         if (hasData) {
             cluster =
                     cluster.withDatabases(
-                                    site.database().map(RunningSite::status).stream().toList())
+                                    Stream.concat(
+                                                    site
+                                                            .database()
+                                                            .map(RunningSite::status)
+                                                            .stream(),
+                                                    site.valkeys().stream()
+                                                            .map(
+                                                                    valkey ->
+                                                                            status(
+                                                                                    valkey.set(),
+                                                                                    "valkey",
+                                                                                    valkey.on(),
+                                                                                    valkey.port())))
+                                            .toList())
                             .withVolumes(volume().map(this::status).stream().toList());
         }
         if (site.link().isPresent()) {
@@ -183,17 +196,21 @@ final class RunningSite {
     }
 
     private static DatabaseStatus status(Database database) {
+        return status(Database.SET, database.engine().label(), database.on(), database.port());
+    }
+
+    private static DatabaseStatus status(String name, String engine, List<String> on, int port) {
         return new DatabaseStatus(
-                Database.SET,
-                database.engine().label(),
+                name,
+                engine,
                 1,
                 DatabasePhase.SERVING,
-                database.on().getFirst(),
+                on.getFirst(),
                 false,
                 true,
-                List.of(database.port()),
+                List.of(port),
                 Optional.empty(),
-                database.on().stream()
+                on.stream()
                         .map(
                                 each ->
                                         new DatabaseMember(

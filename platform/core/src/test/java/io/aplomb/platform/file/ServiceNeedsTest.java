@@ -48,7 +48,15 @@ final class ServiceNeedsTest {
 
     @Test
     void applicationsAndEntry_eachNeedOneOfTheirMachines() {
-        assertThat(needs.with(Optional.empty(), List.of(), List.of(), Set.of(), Set.of()).parts())
+        assertThat(
+                        needs.with(
+                                        Optional.empty(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        Set.of(),
+                                        Set.of())
+                                .parts())
                 .containsExactlyInAnyOrder(anyOf("n1", "n2"), anyOf("n2"), anyOf("n1", "n3"));
     }
 
@@ -69,9 +77,25 @@ final class ServiceNeedsTest {
         Set<String> first = Set.of("n1");
         Set<String> working = Set.copyOf(needs.instancesOn(first));
 
-        assertThat(needs.with(Optional.empty(), List.of(), List.of(), Set.of(), working).parts())
+        assertThat(
+                        needs.with(
+                                        Optional.empty(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        Set.of(),
+                                        working)
+                                .parts())
                 .contains(anyOf("n1"));
-        assertThat(needs.with(Optional.empty(), List.of(), List.of(), first, working).parts())
+        assertThat(
+                        needs.with(
+                                        Optional.empty(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        first,
+                                        working)
+                                .parts())
                 .doesNotContain(anyOf("n1"));
     }
 
@@ -117,7 +141,7 @@ final class ServiceNeedsTest {
     }
 
     private Requirements with(ReplicaSet set, Set<String> excluded) {
-        return needs.with(Optional.of(set), List.of(), List.of(), excluded, Set.of());
+        return needs.with(Optional.of(set), List.of(), List.of(), List.of(), excluded, Set.of());
     }
 
     private static ReplicaSet set(boolean synchronous) {

@@ -76,6 +76,9 @@ class JournalCodecTest {
                                     new JobSpec(
                                             "state", "cluster", "vault", Map.of("keep", "3")))));
 
+    private static final Operation VALKEY =
+            new Operation.InValkey("valkey-web", new Operation.AddReplica("c"));
+
     private static Journal journal() {
         Journal journal = Journal.EMPTY.withPending("web-a-8080");
         for (int i = 0; i < ALL.size(); i++) {
@@ -86,7 +89,7 @@ class JournalCodecTest {
 
     @Test
     void everyOperation_keepsItsRecordedBytes() throws IOException {
-        assertThat(Stream.of(ALL, LATER, REBUILD).flatMap(List::stream))
+        assertThat(Stream.of(ALL, LATER, REBUILD, List.of(VALKEY)).flatMap(List::stream))
                 .<Class<?>>map(Operation::getClass)
                 .containsExactlyInAnyOrder(Operation.class.getPermittedSubclasses());
         assertThat(JournalCodec.decode(JournalCodec.encode(journal()))).isEqualTo(journal());
@@ -113,6 +116,15 @@ class JournalCodecTest {
                         .toList(),
                 each -> JournalCodec.encode(each).toByteArray(),
                 bytes -> JournalCodec.decode(ByteString.copyFrom(bytes)));
+    }
+
+    @Test
+    void operationInValkey_keepsItsRecordedBytes() {
+        Journal journal = Journal.EMPTY.with(VALKEY, true);
+        ByteString bytes = ByteString.fromHex("0a160801c202110a0a76616c6b65792d77656212031a0163");
+
+        assertThat(JournalCodec.encode(journal)).isEqualTo(bytes);
+        assertThat(JournalCodec.decode(bytes)).isEqualTo(journal);
     }
 
     @Test

@@ -12,7 +12,6 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.maintenance.Maintenance.Stage;
-import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
@@ -118,14 +117,15 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
         if (Health.volume(snapshot).isPresent()) {
             cluster.volumes().requireCompleteWithout(SharedFiles.VOLUME, machine);
         }
-        Optional<String> successor =
-                Health.database(snapshot).flatMap(set -> successor(set, state));
-        if (successor.isPresent()) {
-            cluster.databases()
-                    .switchOver(
-                            Database.SET,
-                            new Change.Switchover(
-                                    successor.get(), DatabaseAdmin.DRAIN.toMillis(), false));
+        for (DatabaseStatus set : Health.sets(snapshot)) {
+            Optional<String> successor = successor(set, state);
+            if (successor.isPresent()) {
+                cluster.databases()
+                        .switchOver(
+                                set.name(),
+                                new Change.Switchover(
+                                        successor.get(), DatabaseAdmin.DRAIN.toMillis(), false));
+            }
         }
         for (Instance each : instances(machine)) {
             new Instances(cluster, progress).drain(each);

@@ -46,15 +46,18 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             cluster.sites().configure(next.resets(last));
         }
         cluster.local().record(journal -> journal.with(operation, false));
-        Outcome outcome = ensure(operation);
+        Outcome outcome = ensure(operation, Database.SET);
         cluster.local()
                 .record(journal -> outcome.isConflict() ? before : journal.with(operation, true));
         CommandFailure.requireNoConflict(outcome);
     }
 
-    private Outcome ensure(Operation operation)
+    private Outcome ensure(Operation operation, String set)
             throws CommandFailure, IOException, InterruptedException {
         switch (operation) {
+            case Operation.InValkey it -> {
+                return ensure(it.operation(), it.set());
+            }
             case Operation.CreateSet it -> {
                 return it.copy()
                         ? cluster.sites().ensure(it.item(), overwrite)
@@ -73,11 +76,10 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                 return share(it);
             }
             case Operation.AddReplica it ->
-                    cluster.databases().addReplica(Database.SET, it.node(), overwrite);
-            case Operation.RemoveReplica it ->
-                    cluster.databases().removeReplica(Database.SET, it.node());
+                    cluster.databases().addReplica(set, it.node(), overwrite);
+            case Operation.RemoveReplica it -> cluster.databases().removeReplica(set, it.node());
             case Operation.SetParameters it ->
-                    cluster.databases().setParameters(Database.SET, it.parameters());
+                    cluster.databases().setParameters(set, it.parameters());
             case Operation.ChangeFileServer it ->
                     cluster.volumes().changeServer(SharedFiles.VOLUME, it.change());
             case Operation.RotateKeys _ -> rotateKeys();
@@ -85,11 +87,10 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             case Operation.CreateDatabase it ->
                     cluster.databases()
                             .createDatabase(
-                                    Database.SET,
+                                    set,
                                     new OwnedDatabase(
                                             it.name(), it.owner(), it.secret(), it.extensions()));
-            case Operation.ConfigureSet it ->
-                    cluster.databases().configure(Database.SET, it.options());
+            case Operation.ConfigureSet it -> cluster.databases().configure(set, it.options());
             case Operation.OwnDirectory it ->
                     cluster.machine(it.machine()).own(it.path(), it.owners());
             case Operation.CreateFile it -> cluster.machine(it.machine()).createFile(it.path());
@@ -113,6 +114,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         return Outcome.of(true);
     }
 
+    /** The backup job of a replica set has the name of that set. */
     private Outcome restore(RestoreSpec spec)
             throws CommandFailure, IOException, InterruptedException {
         cluster.backups().restore(spec);
@@ -121,10 +123,10 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         }
         Outcome outcome =
                 cluster.databases()
-                        .ensure(ReplicaSetSpec.of(Database.SET, spec.definition()), overwrite);
+                        .ensure(ReplicaSetSpec.of(spec.job(), spec.definition()), overwrite);
         if (!outcome.isConflict()) {
             // A password may have changed between the backups of the secrets and of the data.
-            cluster.databases().resetPasswords(Database.SET);
+            cluster.databases().resetPasswords(spec.job());
         }
         return outcome;
     }
@@ -190,6 +192,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         cluster.local().record(journal -> journal.with(operation, false));
         try {
             switch (operation) {
+                case Operation.InValkey it -> cluster.databases().remove(it.set());
                 case Operation.CreateSet it -> cluster.databases().remove(it.spec().name());
                 case Operation.CreateVolume it -> cluster.volumes().remove(it.spec().name());
                 case Operation.CreateJob it -> cluster.backups().removeJob(it.spec().name());

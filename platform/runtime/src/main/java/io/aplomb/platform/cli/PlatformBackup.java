@@ -12,6 +12,7 @@ import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Valkey;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.JobReport;
@@ -136,6 +137,9 @@ public final class PlatformBackup implements AutoCloseable {
                                 .formatted(engine));
             }
             points.put(DataOperations.DATABASE_JOB, database);
+        }
+        for (Valkey valkey : site.valkeys()) {
+            points.put(valkey.set(), point(valkey.set()));
         }
         if (site.files().isPresent()) {
             points.put(DataOperations.FILES_JOB, point(DataOperations.FILES_JOB));

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -66,10 +67,20 @@ record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
      * the service reveals no other.
      */
     String databasePassword() throws IOException, InterruptedException {
+        return password(Journal::databaseSecret);
+    }
+
+    /** Like {@link #databasePassword}, for one of the platform's Valkey sets. */
+    String valkeyPassword(String set) throws IOException, InterruptedException {
+        return password(journal -> journal.valkeySecret(set));
+    }
+
+    private String password(Function<Journal, Optional<String>> name)
+            throws IOException, InterruptedException {
         String secret =
                 new ReplicatedValue<>(node(), TYPE, NAME)
                         .readLatest()
-                        .flatMap(Journal::databaseSecret)
+                        .flatMap(name)
                         .orElseThrow(() -> new IOException("the platform has no database yet"));
         return new SecretStore(node(), directory).value(secret);
     }

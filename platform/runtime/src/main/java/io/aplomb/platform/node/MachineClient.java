@@ -46,6 +46,8 @@ public record MachineClient(Transport transport, String machine) {
     static final Operation<Bytes, Empty> RECORD = Operation.of("platform.record", Bytes.class);
     static final Operation<Empty, String> DATABASE_PASSWORD =
             new Operation<>("platform.database-password", Empty.class, String.class);
+    static final Operation<String, String> VALKEY_PASSWORD =
+            new Operation<>("platform.valkey-password", String.class, String.class);
     static final Operation<Empty, Boolean> APPLYING =
             new Operation<>("platform.applying", Empty.class, Boolean.class);
     static final Operation<String[], String[]> SIGNS =
@@ -181,6 +183,11 @@ public record MachineClient(Transport transport, String machine) {
     /** Returns the password of the applications' database account. */
     public String databasePassword() throws IOException {
         return transport.call(machine, DATABASE_PASSWORD, EMPTY);
+    }
+
+    /** Returns the password of an application's Valkey set. */
+    public String valkeyPassword(String set) throws IOException {
+        return transport.call(machine, VALKEY_PASSWORD, set);
     }
 
     /** Returns the open alarms and the latest ended ones, as the machine's node knows them. */

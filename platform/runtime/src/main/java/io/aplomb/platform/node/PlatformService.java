@@ -27,6 +27,7 @@ public final class PlatformService implements DaemonService {
                 .onVoid(MachineClient.RECORD, bytes -> journal.record(MachineClient.decode(bytes)))
                 .on(MachineClient.DATABASE_PASSWORD, _ -> journal.databasePassword())
                 .on(MachineClient.UNTESTED, _ -> TestedVersions.untested().toArray(String[]::new))
+                .on(MachineClient.VALKEY_PASSWORD, journal::valkeyPassword)
                 .on(MachineClient.APPLYING, _ -> ApplyLock.isHeld(state))
                 .on(
                         MachineClient.SIGNS,

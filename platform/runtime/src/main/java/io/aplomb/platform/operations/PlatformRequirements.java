@@ -8,6 +8,7 @@ import io.aplomb.cluster.path.Requirements;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.platform.alarm.Alarm;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Valkey;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.plan.ServiceNeeds;
 import io.aplomb.storage.drbd.node.DrbdStore;
@@ -52,6 +53,10 @@ final class PlatformRequirements {
                         SetStore.names(state).contains(Database.SET)
                                 ? Optional.of(new SetStore(node, Database.SET).set())
                                 : Optional.empty(),
+                        SetStore.names(state).stream()
+                                .filter(name -> name.startsWith(Valkey.PREFIX))
+                                .map(name -> new SetStore(node, name).set())
+                                .toList(),
                         volumes.all().stream().map(volumes::reachable).toList(),
                         new DrbdStore(node).all(),
                         excluded,

@@ -21,9 +21,18 @@ final class Clients implements AutoCloseable {
      *
      * @param paths the pages to request; by default the first page of each application
      */
-    record Work(List<String> paths, Optional<DrillData> table, Optional<DrillData> files) {
+    record Work(
+            List<String> paths,
+            Optional<DrillData> table,
+            Optional<DrillData> files,
+            List<DrillData> valkeys) {
+        Work(List<String> paths, Optional<DrillData> table, Optional<DrillData> files) {
+            this(paths, table, files, List.of());
+        }
+
         List<DrillData> data() {
-            return Stream.concat(table.stream(), files.stream()).toList();
+            return Stream.concat(Stream.concat(table.stream(), files.stream()), valkeys.stream())
+                    .toList();
         }
     }
 
@@ -32,6 +41,7 @@ final class Clients implements AutoCloseable {
     private final RequestLoad requests;
     private final Optional<WriteLoad> rows;
     private final Optional<WriteLoad> files;
+    private final List<WriteLoad> valkeys;
     private Function<String, Optional<Announcement>> announcements = _ -> Optional.empty();
 
     /** Starts the clients at the first of the sites. */
@@ -48,6 +58,13 @@ final class Clients implements AutoCloseable {
         this.requests = new RequestLoad(sites.getFirst().pages(paths), isSteady);
         this.rows = work.table().map(data -> new WriteLoad(data, sites, site));
         this.files = work.files().map(data -> new WriteLoad(data, sites, site));
+        // Another site has no copy of Valkey's data.
+        this.valkeys =
+                sites.size() > 1
+                        ? List.of()
+                        : work.valkeys().stream()
+                                .map(data -> new WriteLoad(data, sites, site))
+                                .toList();
     }
 
     RequestLoad requests() {
@@ -71,7 +88,7 @@ final class Clients implements AutoCloseable {
     }
 
     private Stream<WriteLoad> writes() {
-        return Stream.concat(rows.stream(), files.stream());
+        return Stream.concat(Stream.concat(rows.stream(), files.stream()), valkeys.stream());
     }
 
     /** Returns what is not being served. */
@@ -98,12 +115,17 @@ final class Clients implements AutoCloseable {
         List<String> problems = new ArrayList<>(problem.stream().toList());
         Optional<Report.Writes> rowWrites = finish(rows, problems);
         Optional<Report.Writes> fileWrites = finish(files, problems);
+        List<Report.Writes> valkeyWrites = new ArrayList<>();
+        for (WriteLoad load : valkeys) {
+            finish(Optional.of(load), problems).ifPresent(valkeyWrites::add);
+        }
         return new Report.Trial(
                 kind,
                 event,
                 measured,
                 rowWrites,
                 fileWrites,
+                valkeyWrites.stream().reduce(Report.Writes::plus),
                 sessions,
                 Optional.empty(),
                 recoveryMs,

@@ -9,6 +9,7 @@ import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportText;
 import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Valkey;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.time.Duration;
@@ -101,7 +102,7 @@ public record Drill(
     Clients.Work begin(List<String> paths) throws IOException, InterruptedException {
         requireReady(site().pages(paths));
         admitClient(true);
-        Clients.Work work = new Clients.Work(paths, table(), files());
+        Clients.Work work = new Clients.Work(paths, table(), files(), valkeys());
         for (DrillData each : work.data()) {
             each.create(site());
         }
@@ -232,6 +233,7 @@ public record Drill(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 0,
                 "the drill could not measure it: " + failed.getMessage(),
                 List.of());
@@ -250,6 +252,14 @@ public record Drill(
         return database.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new DrillTable(database.get(), cluster.local().databasePassword()));
+    }
+
+    private List<DrillData> valkeys() throws IOException {
+        List<DrillData> all = new ArrayList<>();
+        for (Valkey valkey : desired.platform().valkeys()) {
+            all.add(new DrillValkey(valkey, cluster.local().valkeyPassword(valkey.set())));
+        }
+        return all;
     }
 
     private Optional<DrillData> files() {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The numbers that a drill writes to one kind of storage. Implementations are thread-safe. */
-sealed interface DrillData permits DrillTable, DrillFiles, DrillCommits {
+sealed interface DrillData permits DrillTable, DrillFiles, DrillCommits, DrillValkey {
     /** A client of one machine. Not thread-safe. */
     interface Writer extends AutoCloseable {
         /** Stores a number, and returns false if the machine is read-only. */

@@ -12,6 +12,7 @@ import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Valkey;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
@@ -56,32 +57,49 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
      * node.
      */
     void admitClient(boolean admitted) throws IOException {
-        Database database = platform().database().orElse(null);
-        if (power.isPresent() && database != null) {
-            for (String server : database.on()) {
+        for (String server : platform().nodes()) {
+            List<Integer> ports = new ArrayList<>();
+            platform()
+                    .database()
+                    .filter(database -> database.on().contains(server))
+                    .ifPresent(database -> ports.add(database.port()));
+            platform().valkeys().stream()
+                    .filter(valkey -> valkey.on().contains(server))
+                    .forEach(valkey -> ports.add(valkey.port()));
+            if (power.isPresent() && !ports.isEmpty()) {
                 machine(server)
                         .network()
-                        .admitDrill(
-                                platform().address(server),
-                                admitted ? List.of(database.port()) : List.of());
+                        .admitDrill(platform().address(server), admitted ? ports : List.of());
             }
         }
     }
 
     String primary() throws IOException {
-        return Health.database(cluster.snapshot())
+        return primary(Database.SET);
+    }
+
+    String primary(String set) throws IOException {
+        return Health.set(cluster.snapshot(), set)
                 .filter(DatabaseStatus::hasPrimary)
-                .orElseThrow(() -> new IOException("the database has no primary"))
+                .orElseThrow(() -> new IOException(Health.title(set) + " has no primary"))
                 .primary();
     }
 
     /** Returns a replica that can take over, by preference one that acknowledges writes. */
     String replica() throws IOException {
-        return Health.database(cluster.snapshot()).stream()
+        return replica(Database.SET);
+    }
+
+    String replica(String set) throws IOException {
+        return Health.set(cluster.snapshot(), set).stream()
                 .flatMap(each -> each.members().stream())
                 .filter(each -> each.state() == MemberState.STREAMING)
                 .max(Comparator.comparing(DatabaseStatus.DatabaseMember::voter))
-                .orElseThrow(() -> new IOException("no replica of the database is streaming"))
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "no replica of %s is streaming"
+                                                .formatted(Health.title(set))))
                 .node();
     }
 
@@ -100,6 +118,11 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
         if (platform().database().isPresent() && primary().equals(machine)) {
             roles.add("primary");
         }
+        for (Valkey valkey : platform().valkeys()) {
+            if (primary(valkey.set()).equals(machine)) {
+                roles.add(valkey.set());
+            }
+        }
         return roles.isEmpty() ? "" : " (" + String.join(", ", roles) + ")";
     }
 
@@ -112,10 +135,14 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
     }
 
     void switchOver(String machine) throws CommandFailure, IOException, InterruptedException {
+        switchOver(Database.SET, machine);
+    }
+
+    void switchOver(String set, String machine)
+            throws CommandFailure, IOException, InterruptedException {
         cluster.databases()
                 .switchOver(
-                        Database.SET,
-                        new Change.Switchover(machine, DatabaseAdmin.DRAIN.toMillis(), false));
+                        set, new Change.Switchover(machine, DatabaseAdmin.DRAIN.toMillis(), false));
     }
 
     String location(String resource) throws IOException {

@@ -10,6 +10,7 @@ import io.aplomb.platform.drill.Injection;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Valkey;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
@@ -79,7 +80,14 @@ final class Trial implements AutoCloseable {
 
     Report.Trial run(Fault fault, Consumer<String> announce)
             throws IOException, InterruptedException {
-        return run(fault.kind().label(), () -> event(fault), announce);
+        Report.Trial result = run(fault.kind().label(), () -> event(fault), announce);
+        if (fault.kind().sparesData() && result.lostInValkey() > 0) {
+            return result.withViolations(
+                    List.of(
+                            "Valkey lost %d write(s), although none of its servers failed"
+                                    .formatted(result.lostInValkey())));
+        }
+        return result;
     }
 
     Report.Trial run(String kind, EventSource source, Consumer<String> announce)
@@ -138,7 +146,24 @@ final class Trial implements AutoCloseable {
                                 cluster.nowMs() - startMs - STABLE_MS));
     }
 
+    private Event valkeyEvent(Fault.Kind kind, Valkey valkey) throws IOException {
+        String set = valkey.set();
+        String primary = site.primary(set);
+        if (kind == Fault.Kind.DATABASE) {
+            return kill("kill %s on %s".formatted(set, primary), primary, valkey.port());
+        }
+        String replica = site.replica(set);
+        return move("move %s from %s".formatted(set, primary), () -> site.switchOver(set, replica));
+    }
+
     private Event event(Fault fault) throws IOException {
+        for (Valkey valkey : site.platform().valkeys()) {
+            if (valkey.set().equals(fault.subject())
+                    && (fault.kind() == Fault.Kind.SWITCHOVER
+                            || fault.kind() == Fault.Kind.DATABASE)) {
+                return valkeyEvent(fault.kind(), valkey);
+            }
+        }
         return switch (fault.kind()) {
             case SWITCHOVER -> {
                 String replica = site.replica();

@@ -1,0 +1,71 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.ServerParameters;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Program;
+import io.aplomb.platform.model.Valkey;
+import java.util.List;
+
+/** The reader of the section {@code valkey}. Not thread-safe. */
+record ValkeyReader(YamlReader yaml, Value section) {
+
+    /** Returns the servers of each application that has some. */
+    List<Valkey> read(SiteMachines machines, List<Application> applications) {
+        List<String> on = machines.nodes(section, "on");
+        // A service gets no variables.
+        List<String> possible =
+                applications.stream()
+                        .filter(application -> !(application.program() instanceof Program.Service))
+                        .map(Application::name)
+                        .toList();
+        section.items("applications").forEach(name -> requireAmong(possible, name.text(), name));
+        List<String> users = section.has("applications") ? section.texts("applications") : possible;
+        section.children("ports").forEach((name, port) -> requireAmong(users, name, port));
+        section.children("settings")
+                .forEach(
+                        (name, given) ->
+                                ServerParameters.problem(Engine.VALKEY, name, given.text(), false)
+                                        .ifPresent(problem -> yaml.error(given.at(), problem)));
+        List<Valkey> all =
+                users.stream()
+                        .map(name -> new Valkey(name, on, port(name), section.pairs("settings")))
+                        .toList();
+        for (Application application : applications) {
+            if (all.stream().anyMatch(valkey -> valkey.set().equals(application.name()))) {
+                yaml.error(
+                        section.at(),
+                        "Valkey needs the name '%s'".formatted(application.name()),
+                        "rename that application");
+            }
+        }
+        return all;
+    }
+
+    private int port(String application) {
+        int usual = Valkey.defaultPort(application);
+        int port = section.get("ports").map(ports -> ports.count(application, usual)).orElse(usual);
+        if (port == ApplicationReader.MAX_PORT) {
+            yaml.error(section.at("ports"), "Valkey also needs the next port", "use a lower port");
+        }
+        return port;
+    }
+
+    private void requireAmong(List<String> names, String name, Value at) {
+        if (!names.contains(name)) {
+            yaml.unknown(
+                    at.at(), "no application '%s' can use Valkey".formatted(name), name, names);
+        }
+    }
+
+    /** Reports the ports that something else needs too. */
+    void reservePorts(Platform platform, SiteMachines machines) {
+        for (Valkey valkey : platform.valkeys()) {
+            String user = "valkey.ports." + valkey.application();
+            machines.reserve(section, valkey.on(), valkey.port(), user);
+            machines.reserve(section, platform.applicationMachines(), valkey.localPort(), user);
+        }
+    }
+}

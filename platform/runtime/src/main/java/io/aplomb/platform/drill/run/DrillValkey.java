@@ -1,0 +1,105 @@
+package io.aplomb.platform.drill.run;
+
+import io.aplomb.databases.valkey.ValkeyConnection;
+import io.aplomb.platform.drill.WriteLedger;
+import io.aplomb.platform.model.Valkey;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The key {@code aplomb:drill} in an application's Valkey, outside the application's databases. */
+final class DrillValkey implements DrillData {
+    private static final String KEY = "aplomb:drill";
+    private static final long INTERVAL_MS = 50;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final WriteLedger ledger = new WriteLedger();
+    private final Valkey valkey;
+    private final String password;
+
+    DrillValkey(Valkey valkey, String password) {
+        this.valkey = valkey;
+        this.password = password;
+    }
+
+    @Override
+    public String kind() {
+        return "set " + valkey.set();
+    }
+
+    @Override
+    public WriteLedger ledger() {
+        return ledger;
+    }
+
+    @Override
+    public long intervalMs() {
+        return INTERVAL_MS;
+    }
+
+    @Override
+    public boolean isSelfFencing() {
+        return true;
+    }
+
+    @Override
+    public List<String> machines(DrillSite site) {
+        return valkey.on();
+    }
+
+    private ValkeyConnection connect(DrillSite site, String machine) throws IOException {
+        return ValkeyConnection.open(
+                new InetSocketAddress(site.platform().address(machine).toString(), valkey.port()),
+                "default",
+                password,
+                TIMEOUT);
+    }
+
+    @Override
+    public Writer open(DrillSite site, String machine) throws IOException {
+        ValkeyConnection connection = connect(site, machine);
+        return new Writer() {
+            @Override
+            public boolean write(int number) throws IOException {
+                if (!connection.call("ROLE").getFirst().equals("master")) {
+                    return false;
+                }
+                connection.call("SELECT", ValkeyConnection.OWN_DATABASE);
+                connection.call("SADD", KEY, number);
+                return true;
+            }
+
+            @Override
+            public void close() throws IOException {
+                connection.close();
+            }
+        };
+    }
+
+    @Override
+    public Set<Integer> read(DrillSite site) throws IOException {
+        return onPrimary(site, "SMEMBERS").stream()
+                .map(Integer::valueOf)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void create(DrillSite site) throws IOException {
+        remove(site);
+    }
+
+    @Override
+    public void remove(DrillSite site) throws IOException {
+        onPrimary(site, "DEL");
+    }
+
+    private List<String> onPrimary(DrillSite site, String command) throws IOException {
+        try (ValkeyConnection connection = connect(site, site.primary(valkey.set()))) {
+            connection.call("SELECT", ValkeyConnection.OWN_DATABASE);
+            return connection.call(command, KEY);
+        }
+    }
+}
