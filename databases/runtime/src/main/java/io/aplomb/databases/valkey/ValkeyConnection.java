@@ -28,6 +28,13 @@ public final class ValkeyConnection implements AutoCloseable {
     private final InputStream in;
     private int remainingBytes;
 
+    /** The error of a server that has been running one script for several seconds. */
+    static final class BusyException extends IOException {
+        BusyException(String message) {
+            super(message);
+        }
+    }
+
     private ValkeyConnection(Socket socket) throws IOException {
         this.socket = socket;
         this.in = new BufferedInputStream(socket.getInputStream());
@@ -109,7 +116,10 @@ public final class ValkeyConnection implements AutoCloseable {
                         line();
                     }
                 }
-                case '-' -> throw new IOException(line);
+                case '-' ->
+                        throw line.startsWith("BUSY ")
+                                ? new BusyException(line)
+                                : new IOException(line);
                 default -> throw new IOException("the server's reply is not RESP2");
             }
         }

@@ -205,7 +205,7 @@ public final class ValkeyServer implements DatabaseServer {
             return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
                     ? Health.DISK_FULL
                     : Health.ALIVE;
-        } catch (SocketTimeoutException _) {
+        } catch (SocketTimeoutException | ValkeyConnection.BusyException _) {
             return Health.UNRESPONSIVE;
         } catch (IOException _) {
             return Health.ALIVE;

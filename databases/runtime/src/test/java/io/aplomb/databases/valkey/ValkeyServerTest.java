@@ -30,6 +30,7 @@ import io.aplomb.testkit.SystemTest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -305,6 +306,18 @@ final class ValkeyServerTest {
         promote(second, "n1");
         assertThat(call("n2", "DBSIZE")).containsExactly("2");
         assertThat(info("n1").number("maxmemory")).isEqualTo(4 << 20);
+    }
+
+    @Test
+    void endlessScript_countsAsAHang() throws Exception {
+        try (ValkeyConnection administrator =
+                new Instance(node("n1")).connect(Duration.ofSeconds(1))) {
+            administrator.call("CONFIG", "SET", "busy-reply-threshold", 10);
+            assertThatThrownBy(() -> administrator.call("EVAL", "while true do end", 0))
+                    .isInstanceOf(SocketTimeoutException.class);
+        }
+
+        assertThat(first.probe(LIMIT, LIMIT)).isEqualTo(Health.UNRESPONSIVE);
     }
 
     @Test
