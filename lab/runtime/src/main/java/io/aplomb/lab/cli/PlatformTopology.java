@@ -211,6 +211,9 @@ public final class PlatformTopology {
         site.database()
                 .filter(each -> each.on().contains(name))
                 .ifPresent(_ -> roles.add("database"));
+        if (site.valkeys().stream().anyMatch(valkey -> valkey.on().contains(name))) {
+            roles.add("Valkey");
+        }
         site.files().filter(each -> each.on().contains(name)).ifPresent(_ -> roles.add("files"));
         return (site.isRecoverySite() ? site.name() + ": " : "") + String.join(", ", roles);
     }

@@ -175,6 +175,7 @@ public record Fault(Kind kind, String subject) {
                 faults.add(new Fault(Kind.SWITCHOVER, valkey.set()));
             }
             faults.add(new Fault(Kind.DATABASE, valkey.set()));
+            faults.add(new Fault(Kind.HANG, valkey.set()));
         }
         faults.addAll(lasting(desired));
         faults.sort(Comparator.comparing(Fault::kind));

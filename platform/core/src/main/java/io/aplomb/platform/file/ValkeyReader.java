@@ -15,6 +15,9 @@ record ValkeyReader(YamlReader yaml, Value section) {
     /** Returns the servers of each application that has some. */
     List<Valkey> read(SiteMachines machines, List<Application> applications) {
         List<String> on = machines.nodes(section, "on");
+        if (on.size() == 1 && !machines.isOneMachine()) {
+            yaml.error(section.at("on"), "a replicated Valkey needs two servers", "add a machine");
+        }
         // A service gets no variables.
         List<String> possible =
                 applications.stream()

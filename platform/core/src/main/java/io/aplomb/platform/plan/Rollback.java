@@ -151,9 +151,9 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
         Instance.all(before.cib()).stream()
                 .filter(each -> Health.problem(then, each).isEmpty())
                 .forEach(each -> Health.problem(now, each).ifPresent(problems::add));
-        if (Health.databaseProblem(then).isEmpty()) {
-            Health.databaseProblem(now).ifPresent(problems::add);
-        }
+        Health.sets(then).stream()
+                .filter(set -> Health.setProblem(then, set.name()).isEmpty())
+                .forEach(set -> Health.setProblem(now, set.name()).ifPresent(problems::add));
         return problems;
     }
 }

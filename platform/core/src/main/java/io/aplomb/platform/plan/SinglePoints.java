@@ -86,7 +86,9 @@ public final class SinglePoints {
         }
         if (!platform.isRecoverySite()
                 && platform.backups().isEmpty()
-                && (platform.database().isPresent() || platform.files().isPresent())) {
+                && (platform.database().isPresent()
+                        || platform.files().isPresent()
+                        || !platform.valkeys().isEmpty())) {
             found.add(
                     platform.machines().size() == 1
                             ? "the data has no other copy; add 'backups'"

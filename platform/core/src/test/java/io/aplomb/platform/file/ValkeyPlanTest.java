@@ -78,6 +78,14 @@ class ValkeyPlanTest {
     }
 
     @Test
+    void oneMachine_hasOneServer() {
+        String file = FILE.replaceFirst(", n2: .*}", "}").replace(", n2", "");
+
+        assertThat(steps(file, file + VALKEY.replace(", n2", "")))
+                .contains("set up valkey-web on n1");
+    }
+
+    @Test
     void recoverySite_getsItsOwnSetAndPassword() {
         String file =
                 FILE

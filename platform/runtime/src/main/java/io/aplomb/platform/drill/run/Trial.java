@@ -152,6 +152,9 @@ final class Trial implements AutoCloseable {
         if (kind == Fault.Kind.DATABASE) {
             return kill("kill %s on %s".formatted(set, primary), primary, valkey.port());
         }
+        if (kind == Fault.Kind.HANG) {
+            return hang(set, primary, valkey.port());
+        }
         String replica = site.replica(set);
         return move("move %s from %s".formatted(set, primary), () -> site.switchOver(set, replica));
     }
@@ -160,7 +163,8 @@ final class Trial implements AutoCloseable {
         for (Valkey valkey : site.platform().valkeys()) {
             if (valkey.set().equals(fault.subject())
                     && (fault.kind() == Fault.Kind.SWITCHOVER
-                            || fault.kind() == Fault.Kind.DATABASE)) {
+                            || fault.kind() == Fault.Kind.DATABASE
+                            || fault.kind() == Fault.Kind.HANG)) {
                 return valkeyEvent(fault.kind(), valkey);
             }
         }
