@@ -30,15 +30,6 @@ record TableTransfer(Environment environment, Installation installation, OwnedTa
     private static final String WRITE =
             "exec >\"$0\"; printf '%s\\n' \"$1\"; shift; \"$@\" </dev/null; cat";
 
-    private static final String KEY_CHECK =
-            """
-            DELIMITER ;;
-            IF EXISTS (SELECT 1 FROM %s c WHERE %s AND NOT EXISTS (SELECT 1 FROM %s p WHERE %s)) THEN
-              SIGNAL SQLSTATE '23000' SET MESSAGE_TEXT = 'the restored table violates the foreign key %s';
-            END IF;;
-            DELIMITER ;
-            """;
-
     /** Returns whether the live server has the table, and fails if its rows cannot be replaced. */
     boolean existsLive() throws IOException {
         if (!table.schema().isEmpty()) {
@@ -173,12 +164,19 @@ record TableTransfer(Environment environment, Installation installation, OwnedTa
             equal.add(child + " = p." + quoted(column.get("REFERENCED_COLUMN_NAME")));
         }
         Session.Row key = columns.getFirst();
-        return KEY_CHECK.formatted(
-                qualified(key, ""),
-                present,
-                qualified(key, "REFERENCED_"),
-                equal,
-                key.get("CONSTRAINT_NAME").replaceAll("\\W", "_"));
+        return """
+        DELIMITER ;;
+        IF EXISTS (SELECT 1 FROM %s c WHERE %s AND NOT EXISTS (SELECT 1 FROM %s p WHERE %s)) THEN
+          SIGNAL SQLSTATE '23000' SET MESSAGE_TEXT = 'the restored table violates the foreign key %s';
+        END IF;;
+        DELIMITER ;
+        """
+                .formatted(
+                        qualified(key, ""),
+                        present,
+                        qualified(key, "REFERENCED_"),
+                        equal,
+                        key.get("CONSTRAINT_NAME").replaceAll("\\W", "_"));
     }
 
     private static String qualified(Session.Row key, String prefix) {
