@@ -117,7 +117,10 @@ class MachineReplacementTest {
                         "move the shared files from n2 to n3",
                         "start web-n3-8080",
                         "stop and remove web-n2-8080")
-                .endsWith("remove n2 from the cluster", "replace the cluster's keys", "remove the former ports and hosts from the firewall");
+                .endsWith(
+                        "remove n2 from the cluster",
+                        "replace the cluster's keys",
+                        "remove the former ports and hosts from the firewall");
     }
 
     @Test

@@ -30,7 +30,10 @@ class SiteRemovalTest {
         assertThat(platform.cluster.log).isEmpty();
 
         platform.confirmed.add("site:other");
-        assertThat(platform.apply(FakePlatform.FILE)).containsExactly("unlink the site other", "remove the former ports and hosts from the firewall");
+        assertThat(platform.apply(FakePlatform.FILE))
+                .containsExactly(
+                        "unlink the site other",
+                        "remove the former ports and hosts from the firewall");
 
         assertThat(platform.cluster.data.peer).isEmpty();
         platform.assertConverged(FakePlatform.FILE);

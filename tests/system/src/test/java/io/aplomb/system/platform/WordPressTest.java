@@ -20,12 +20,14 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("its three machines need both processors")
 @Timeout(1200)
 class WordPressTest {
-    private static final String LISTENERS = "aplomb lab exec node2 ss -Hltn | awk '{ sub(/.*:/, e, $4); print $4 }' | sort -u";
+    private static final String LISTENERS =
+            "aplomb lab exec node2 ss -Hltn | awk '{ sub(/.*:/, e, $4); print $4 }' | sort -u";
 
-/** Prints those of some ports that the client reaches on the new machine. */
-private static final String SCAN = "for port in %s; do socat -u /dev/null TCP:192.0.2.12:$port,connect-timeout=2 2>/dev/null && echo $port & done; wait";
+    /** Prints those of some ports that the client reaches on the new machine. */
+    private static final String SCAN =
+            "for port in %s; do socat -u /dev/null TCP:192.0.2.12:$port,connect-timeout=2 2>/dev/null && echo $port & done; wait";
 
-@TempDir private Path directory;
+    @TempDir private Path directory;
 
     @Test
     void wordPress_inAReplacementAndASecondAndABrokenRelease_failsNoRequest() throws Exception {
@@ -46,7 +48,8 @@ private static final String SCAN = "for port in %s; do socat -u /dev/null TCP:19
                         return site.releaseBroken();
                     });
             site.drill();
-assertThat(lab.onClient(SCAN.formatted(lab.must(LISTENERS).replace('\n', ' ')))).isEqualTo("80\n");
+            assertThat(lab.onClient(SCAN.formatted(lab.must(LISTENERS).replace('\n', ' '))))
+                    .isEqualTo("80\n");
             assertThat(new ApplicationStory(lab).get(upload)).contains("an upload");
         } finally {
             lab.printLogsAndRemove();

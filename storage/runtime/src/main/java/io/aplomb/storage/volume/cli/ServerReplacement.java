@@ -114,7 +114,9 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
         if (replicas > 2) {
             return;
         }
-        List<String> clients = ClientResources.of(call, name); boolean needsQuorum = false; try {
+        List<String> clients = ClientResources.of(call, name);
+        boolean needsQuorum = false;
+        try {
             if (replicas == 1) {
                 NewBricks second = new NewBricks(call, name);
                 second.addCopies(List.of(change.node()), change.disk(), change.rootDisk());
@@ -125,9 +127,16 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
                 }
                 gluster().change("add-brick", name, second.arguments("replica", "2"));
             }
-            gluster().set(name, QUORUM); needsQuorum = true; current(); } finally {
-// Two bricks without a quorum could diverge, so the mounts then wait for a repetition.
-if (needsQuorum || gluster().definition(name).replicas() == 1) { for (String resource : clients) { call.pcs("resource enable %s-clone".formatted(resource)); } }
+            gluster().set(name, QUORUM);
+            needsQuorum = true;
+            current();
+        } finally {
+            // Two bricks without a quorum could diverge, so the mounts then wait for a repetition.
+            if (needsQuorum || gluster().definition(name).replicas() == 1) {
+                for (String resource : clients) {
+                    call.pcs("resource enable %s-clone".formatted(resource));
+                }
+            }
         }
     }
 
