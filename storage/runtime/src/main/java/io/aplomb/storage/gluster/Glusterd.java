@@ -153,7 +153,7 @@ public final class Glusterd {
         synchronized (START_LOCK) {
             try (GlusterConnections incoming = GlusterConnections.incoming()) {
                 refuse(incoming, peers().values());
-                // Handshakes that have begun can finish.
+                // Handshakes that have begun get time to finish. Gluster does not report them.
                 Thread.sleep(HANDSHAKE_MS);
                 stop();
                 start();
