@@ -8,6 +8,15 @@ aplomb() { "$launcher" "$@"; }
 fail() { echo "FAILED: $*" >&2; exit 1; }
 usage() { sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 2; }
 
+# await ATTEMPTS COMMAND...
+await() {
+  for _ in $(seq "$1"); do
+    if "${@:2}" >/dev/null; then return; fi
+    sleep 1
+  done
+  fail "${*:2}"
+}
+
 # Enters a new directory for a lab, which stays with the machines' logs after a failure.
 enter_work_directory() {
   work=$(mktemp -d)
