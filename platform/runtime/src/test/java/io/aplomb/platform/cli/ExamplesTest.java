@@ -61,6 +61,7 @@ class ExamplesTest {
                 "portal/platform",
                 "tp5/platform",
                 "wagtail/platform",
+                "redmine/platform",
                 "wordpress/platform",
                 "gitea/platform",
                 "module16/platform",
