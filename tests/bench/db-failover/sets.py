@@ -50,7 +50,7 @@ class ReplicaSet:
 
 
 class Aplomb(ReplicaSet):
-    program = str(HERE.parents[2] / "aplomb")
+    program = os.environ.get("APLOMB", str(HERE.parents[2] / "aplomb"))
 
     def __init__(self, lan, *timing):
         super().__init__(lan)
@@ -77,6 +77,9 @@ class Aplomb(ReplicaSet):
         self._run("cluster", "setup", "bench", *nodes, *self.timing, "--start", "--enable", "--wait")
         self._run("property", "set", "stonith-enabled=false")
         self.balancer.do("sh", "-c", 'printf app | "$0" secret set app', self.program, env=self._environment(self.balancer))
+        self.create()
+
+    def create(self):
         self._run("db", "create", "app", "--engine", "postgresql", "--machines", "n1,n2,n3", "--database", "app",
                   "--password-secret", "app", "--max-failovers", "1000",
                   "--data-directory", f"{self.balancer.disk.parent}/{{node}}/postgresql/data")
