@@ -1,5 +1,6 @@
 package io.aplomb.databases.failover;
 
+import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
@@ -203,7 +204,17 @@ final class Election implements Candidates {
     private boolean isHeldOff() {
         return phase.cause() == Phase.Cause.FAILURE
                 && recent(set, Kind.FAILOVER, nowMs) >= set.settings().number(Option.MAX_FAILOVERS)
-                && ageMs < HOLD_OFF_MS;
+                && ageMs < HOLD_OFF_MS
+                && !hasFailedToRestart();
+    }
+
+    /** Returns whether the primary was restarted in place, and was lost before it served. */
+    private boolean hasFailedToRestart() {
+        return set.history().reversed().stream()
+                .map(HistoryEntry::kind)
+                .filter(Set.of(Kind.RESTART, Kind.FAILOVER, Kind.SERVING)::contains)
+                .findFirst()
+                .equals(Optional.of(Kind.RESTART));
     }
 
     private boolean mayRestart() {

@@ -253,6 +253,32 @@ class TransitionsTest {
     }
 
     @Test
+    void election_afterTooManyFailovers_promotesOnceARestartHasFailed() throws Exception {
+        for (int i = 0; i < set.settings().number(Option.MAX_FAILOVERS); i++) {
+            set = set.withEvent(0, HistoryEntry.Kind.FAILOVER, "a", "");
+        }
+        crashPrimary();
+        apply(new Change.Opened(2));
+        crashPrimary();
+        ageMs = 1_000;
+        apply(new Change.Advance());
+        assertThat(set.epoch()).isEqualTo(3);
+        assertThat(set.primary()).isEqualTo("a");
+
+        crashPrimary();
+
+        assertThat(set.primary()).isEqualTo("b");
+    }
+
+    private void crashPrimary() throws Exception {
+        long epoch = set.epoch();
+        apply(new Change.PrimaryFailed(epoch, "it has exited"));
+        freeze("b", 7);
+        freeze("c", 6);
+        apply(new Change.Restartable(epoch));
+    }
+
+    @Test
     void maintenance_primaryIsLost_nothingHappens() throws Exception {
         ReplicaSet before = set;
         paused = true;
