@@ -19,6 +19,9 @@ public record ClusterVersion(int number, Map<String, VersionRange> announced) {
     /** The version that adds routes, documents and secrets. */
     public static final int SHARED_STATE = 2;
 
+    /** The version that adds the replica sets of Valkey. */
+    public static final int VALKEY = 3;
+
     static final ClusterVersion INITIAL = new ClusterVersion(FIRST, Map.of());
 
     /** Copies the map. */

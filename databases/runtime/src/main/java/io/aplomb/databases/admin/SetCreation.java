@@ -6,6 +6,7 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.ResourceSetup;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
@@ -79,6 +80,11 @@ final class SetCreation {
                                         CommandFailure.because(
                                                 "there is no engine '%s'".formatted(label),
                                                 "  " + Suggestions.advice(label, labels)));
+        if (engine == Engine.VALKEY && cluster.clusterVersion().number() < ClusterVersion.VALKEY) {
+            throw CommandFailure.because(
+                    "a machine's version of Aplomb does not know Valkey; upgrade all machines first",
+                    "  to see their versions: aplomb pcs status --full");
+        }
         Settings result = new Settings(name, engine, Map.of());
         for (Option option : Option.values()) {
             Optional<String> value = Optional.ofNullable(spec.options().get(option.label()));
