@@ -90,6 +90,10 @@ record RemovalSteps(Draft draft) {
 
     private List<Step> replicas(DatabaseStatus set) {
         List<String> lost = DataSteps.nodes(set).stream().filter(draft.lost::contains).toList();
+        ValkeySteps valkey = new ValkeySteps(draft);
+        if (valkey.hasLostItsOnlyServer(set)) {
+            return valkey.abandon(set.name());
+        }
         if (!lost.isEmpty() && set.isPassive()) {
             draft.obstacles.add(
                     "a database server cannot be removed while its site is the standby");

@@ -6,6 +6,7 @@ import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Valkey;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,9 @@ record ValkeySteps(Draft draft) {
     }
 
     private void create(Valkey valkey) {
-        Optional<DatabaseStatus> known = Health.set(draft.observed.snapshot(), valkey.set());
+        Optional<DatabaseStatus> known =
+                Health.set(draft.observed.snapshot(), valkey.set())
+                        .filter(set -> !hasLostItsOnlyServer(set));
         // An interrupted setup is finished on the nodes with which it began.
         List<String> nodes = known.map(DataSteps::nodes).orElse(valkey.on());
         ReplicaSetSpec spec = spec(valkey, nodes);
@@ -87,16 +90,45 @@ record ValkeySteps(Draft draft) {
     /** Adds the steps that stop the sets which no application uses any more. */
     void remove() {
         List<String> wanted = draft.desired.platform().valkeys().stream().map(Valkey::set).toList();
-        for (Journal.Entry entry : draft.observed.journal().entries().values()) {
-            if (entry.operation() instanceof Operation.InValkey(String set, Operation.CreateSet _)
-                    && !wanted.contains(set)) {
+        for (Operation.InValkey creation : creations()) {
+            String set = creation.set();
+            if (!wanted.contains(set)) {
                 draft.confirm("db:" + set, set + " stops; its data stays on the disks");
-                draft.changes.add(
-                        new Step.Forget(
-                                "remove %s from the cluster".formatted(set),
-                                entry.operation(),
-                                Optional.empty()));
+                draft.changes.add(removal(creation));
             }
         }
+    }
+
+    /** Returns whether a set is a Valkey with one server, as at a recovery site, which is lost. */
+    boolean hasLostItsOnlyServer(DatabaseStatus set) {
+        List<String> nodes = DataSteps.nodes(set);
+        return nodes.size() == 1
+                && draft.lost.containsAll(nodes)
+                && creations().stream().anyMatch(creation -> creation.set().equals(set.name()));
+    }
+
+    /** Returns the steps that remove such a set, and asks. {@link #create} sets it up again. */
+    List<Step> abandon(String set) {
+        draft.confirm("db:" + set, set + " has lost its only server, and with it its data");
+        return creations().stream()
+                .filter(creation -> creation.set().equals(set))
+                .map(ValkeySteps::removal)
+                .toList();
+    }
+
+    private List<Operation.InValkey> creations() {
+        List<Operation.InValkey> found = new ArrayList<>();
+        for (Journal.Entry entry : draft.observed.journal().entries().values()) {
+            if (entry.operation() instanceof Operation.InValkey inSet
+                    && inSet.operation() instanceof Operation.CreateSet) {
+                found.add(inSet);
+            }
+        }
+        return found;
+    }
+
+    private static Step removal(Operation.InValkey creation) {
+        return new Step.Forget(
+                "remove %s from the cluster".formatted(creation.set()), creation, Optional.empty());
     }
 }

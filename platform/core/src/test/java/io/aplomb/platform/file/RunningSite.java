@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The healthy, active cluster of a site to which a platform has been applied. Immutable. */
+/** The active cluster of a site to which a platform has been applied. Immutable. */
 final class RunningSite {
     private static final Map<String, String> OWN_FILES =
             Map.of(
@@ -51,8 +51,10 @@ final class RunningSite {
     private final Desired desired;
     private final Element cib;
     private final Journal journal;
+    private final Set<String> offline;
 
-    RunningSite(Platform site) {
+    RunningSite(Platform site, String... offline) {
+        this.offline = Set.of(offline);
         this.site = site;
         this.desired = compile(site);
         Element installed = empty();
@@ -152,7 +154,9 @@ final class RunningSite {
                                 each ->
                                         new NodeStatus(
                                                 each,
-                                                NodeState.ONLINE,
+                                                offline.contains(each)
+                                                        ? NodeState.OFFLINE
+                                                        : NodeState.ONLINE,
                                                 !site.nodes().contains(each),
                                                 List.of()))
                         .toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Valkey;
+import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,24 @@ class ValkeyPlanTest {
         assertThat(steps(file, file + VALKEY))
                 .containsExactly(
                         "closed", "valkey-web-password", "set up valkey-web on r1", "route", "URL");
+    }
+
+    @Test
+    void recoverySite_thatHasLostItsOnlyServer_beginsAgainAfterAConfirmation() {
+        String file =
+                FILE
+                        + VALKEY
+                        + "recovery-site: {name: far, machines: {r1: 198.51.100.1, r2: 198.51.100.2, r3: 198.51.100.3, r4: 198.51.100.4}, address: 198.51.100.9, applications: [r4], database: [r1]}\n";
+        String next = file.replace(", r4: 198.51.100.4", "").replace("r4", "r3");
+
+        Plan plan = new RunningSite(sites(file).getLast(), "r4").plan(sites(next).getLast());
+
+        assertThat(plan.obstacles()).isEmpty();
+        assertThat(plan.confirmations()).map(Plan.Confirmation::name).contains("db:valkey-web");
+        assertThat(plan.steps())
+                .map(Step::description)
+                .filteredOn(step -> step.contains("valkey-web "))
+                .containsExactly("remove valkey-web from the cluster", "set up valkey-web on r3");
     }
 
     @Test
