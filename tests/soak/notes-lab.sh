@@ -37,7 +37,7 @@ lab_up() {
 }
 
 lab_down() {
-  [ "$1" = 0 ] || tar -cf logs.tar labs/*/events labs/*/*/*.log labs/*/*/*/var/{lib/aplomb/events,log/glusterfs} labs/*/*/*/srv/aplomb/logs || true
+  [ "$1" = 0 ] || tar --ignore-failed-read --warning=none -cf logs.tar labs/*/events labs/*/*/*.log labs/*/*/*/var/{lib/aplomb/events,log/glusterfs} labs/*/*/*/srv/aplomb/logs || true
   aplomb lab down
   if [ "$1" = 0 ]; then rm -rf "$work"; else echo "The logs are in $work" >&2; fi
 }

@@ -89,7 +89,10 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
                                     contents.put(
                                             each.getName(0).toString(), directory.resolve(each)));
         }
-        Path file = Objects.requireNonNull(contents.get(BUNDLED_FILE));
+        Path file = contents.get(BUNDLED_FILE);
+        if (file == null) {
+            throw new IOException("the copy of the platform has no platform file");
+        }
         return read(
                 String.valueOf(file.getFileName()),
                 file,

@@ -71,10 +71,8 @@ class PlatformBackupTest {
         try (Restic restic = Restic.open(repository, directory, directory.resolve("cache"))) {
             restic.create();
             String files =
-                    restic.storeDirectory(
-                                    restic.tree(
-                                            GuardedDirectory.of(Path.of(bundle + ".d")), List.of()),
-                                    true,
+                    restic.storeWhole(
+                                    GuardedDirectory.of(Path.of(bundle + ".d")),
                                     Map.of("kind", "supplement"))
                             .snapshot();
             Backup backup =

@@ -290,6 +290,18 @@ public final class Restic implements AutoCloseable {
         }
     }
 
+    /**
+     * Stores all contents of a directory that does not change. Unlike {@link #storeDirectory}, it
+     * ignores devices: in an overlay file system, a file can have another one than its directory.
+     */
+    public Stored storeWhole(GuardedDirectory directory, Map<String, String> tags)
+            throws IOException, InterruptedException {
+        List<String> command = backup(tags, List.of("--force", "."));
+        command.addAll(0, tree(directory, List.of()).inside());
+        run(command);
+        return summary(tail("output"));
+    }
+
     /** Stores files under their absolute paths, which root alone must control. */
     public Stored storeFiles(List<Path> paths, Map<String, String> tags)
             throws IOException, InterruptedException {

@@ -204,9 +204,9 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         if (path.isEmpty()) {
             return "";
         }
-        Restic.Tree tree = context.restic().tree(GuardedDirectory.of(Path.of(path)), List.of());
         return context.restic()
-                .storeDirectory(tree, true, context.tags(Snapshot.Kind.SUPPLEMENT))
+                .storeWhole(
+                        GuardedDirectory.of(Path.of(path)), context.tags(Snapshot.Kind.SUPPLEMENT))
                 .snapshot();
     }
 
