@@ -1,6 +1,7 @@
 package io.aplomb.doctor;
 
 import io.aplomb.base.text.Messages;
+import io.aplomb.base.text.PartNames;
 import io.aplomb.doctor.check.DetectedProblem;
 import io.aplomb.doctor.check.Problem;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class DoctorMessages {
 
     /** Formats a message. Every placeholder must have a value. */
     String format(String name, Map<String, String> values) {
-        return VALUE.matcher(raw(name))
+        return VALUE.matcher(PartNames.adapt(raw(name), "{name}", values.getOrDefault("name", "")))
                 .replaceAll(
                         value ->
                                 Matcher.quoteReplacement(

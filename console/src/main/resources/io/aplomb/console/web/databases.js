@@ -13,9 +13,14 @@ export function memberState(member) {
   return STATES[member.state] ?? 'failing';
 }
 
+/** Returns the heading of a database, without the name that a platform file gives it. */
+function title({name, engine}) {
+  return name === 'database' ? t('database.only', engine) : t('database.title', name, engine);
+}
+
 /** Renders one table for each database. */
 export function databases(all) {
-  return all.map(database => html`<section class="database"><h2>${t('database.title', database.name, database.engine)}</h2>
+  return all.map(database => html`<section class="database"><h2>${title(database)}</h2>
     <div class="wide"><table><thead><tr><th scope="col">${t('machine')}</th><th scope="col">${t('database.role')}</th>
       <th scope="col">${t('machine.state')}</th><th scope="col">${t('database.position')}</th><th scope="col" class="n">${t('database.lag')}</th>
       <th scope="col" class="n">${t('database.connections')}</th><th scope="col" class="n">${t('database.active')}</th>

@@ -4,6 +4,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;
+import io.aplomb.base.text.PartNames;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.join.HostClient;
 import io.aplomb.doctor.facts.Configurations;
@@ -48,10 +49,11 @@ public final class RequiredPorts {
         }
         for (DatabaseStatus database : configurations.databases()) {
             if (database.members().stream().anyMatch(each -> each.node().equals(machine))) {
-                String users = "clients and replicas of the database " + database.name();
+                String users =
+                        "clients and replicas of " + PartNames.of("database", database.name());
                 database.ports().forEach(port -> all.add(new RequiredPort("tcp", port, users)));
             }
-            String servers = "the servers of the database " + database.name();
+            String servers = "the servers of " + PartNames.of("database", database.name());
             database.arbitrator()
                     .filter(each -> each.node().equals(machine))
                     .ifPresent(each -> all.add(new RequiredPort("tcp", each.port(), servers)));

@@ -1,5 +1,6 @@
 package io.aplomb.api.platform;
 
+import io.aplomb.base.text.PartNames;
 import java.util.List;
 import java.util.Locale;
 
@@ -52,6 +53,11 @@ public record SiteStatus(
      * @param problem what needs attention, or empty
      */
     public record SiteCopy(String kind, String name, long lagMs, String problem) {
+
+        /** Returns the kind and the name, for a sentence. */
+        public String subject() {
+            return PartNames.of(kind, name);
+        }
 
         /** Returns the lag as users read it. */
         public String lagText() {

@@ -7,10 +7,11 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Measurement;
 import io.aplomb.api.event.Phase;
 import io.aplomb.base.text.Messages;
-import io.aplomb.monitoring.incident.Timeline;
+import io.aplomb.base.text.PartNames;
 import io.aplomb.monitoring.incident.Timeline.Absence;
 import io.aplomb.monitoring.incident.Timeline.Outage;
 import io.aplomb.monitoring.incident.Timeline.Step;
+import io.aplomb.monitoring.incident.Timeline;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -53,9 +54,11 @@ final class TimelineMessages {
         return messages.locale().getLanguage();
     }
 
-    /** Formats the message with the given key. */
+    /** Formats the message with the given key. The first value names its subject. */
     String format(String name, Object... values) {
-        return messages.format(name, values);
+        String subject = values.length == 0 ? "" : String.valueOf(values[0]);
+        return String.format(
+                messages.locale(), PartNames.adapt(messages.get(name), "%1$s", subject), values);
     }
 
     String phase(Phase phase) {

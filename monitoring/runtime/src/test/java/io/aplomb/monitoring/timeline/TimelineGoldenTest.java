@@ -93,6 +93,18 @@ class TimelineGoldenTest {
     }
 
     @Test
+    void databaseOfAPlatform_isNamedOnce() {
+        assertThat(ENGLISH.format("outage.PRIMARY_LOST", "database", "2 s"))
+                .isEqualTo("The database accepted no writes for 2 s.");
+        assertThat(ENGLISH.format("SWITCHOVER_STARTED", "database"))
+                .isEqualTo("a switchover of the database begins");
+        assertThat(FRENCH.format("PRIMARY_LOST", "database"))
+                .isEqualTo("la base a perdu son primaire");
+        assertThat(ENGLISH.format("PRIMARY_LOST", "shop"))
+                .isEqualTo("database shop has lost its primary");
+    }
+
+    @Test
     void page_escapesUntrustedText() throws Exception {
         List<Timeline> output = read("switchover");
         String page = TimelineHtml.of(output, FRENCH);

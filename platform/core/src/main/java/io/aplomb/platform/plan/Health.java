@@ -115,9 +115,8 @@ public final class Health {
                         .filter(each -> each.lagMs() < 0 || each.lagMs() > maxLagMs)
                         .map(
                                 each ->
-                                        "the lag of the %s %s is %s"
-                                                .formatted(
-                                                        each.kind(), each.name(), each.lagText()));
+                                        "the lag of %s is %s"
+                                                .formatted(each.subject(), each.lagText()));
         return Stream.concat(site.problems().stream(), late).findFirst();
     }
 

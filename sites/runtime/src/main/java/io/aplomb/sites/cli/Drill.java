@@ -2,6 +2,7 @@ package io.aplomb.sites.cli;
 
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.base.TextTable;
+import io.aplomb.base.text.PartNames;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DrillServer;
 import io.aplomb.host.process.ProcessRunner;
@@ -112,8 +113,7 @@ final class Drill {
                         .toList();
         for (SiteCopy each : copies) {
             if (each.lagMs() < 0) {
-                throw CommandFailure.because(
-                        "there is no complete copy of %s %s".formatted(each.kind(), each.name()));
+                throw CommandFailure.because("there is no complete copy of " + each.subject());
             }
         }
         long startNs = System.nanoTime();
@@ -151,7 +151,9 @@ final class Drill {
                                         () -> new IOException(each.getKey() + " has gone offline"))
                                 .member()
                                 .node();
-                call.progress("copying database %s on %s".formatted(each.getKey(), node));
+                call.progress(
+                        "copying %s on %s"
+                                .formatted(PartNames.of("database", each.getKey()), node));
                 starts.add(
                         new Start(server(each.getKey()), node, server(each.getKey()).copy(node)));
             }

@@ -327,13 +327,12 @@ final class Moves {
         for (SiteCopy each : data) {
             call.progress(
                     each.lagMs() < 0
-                            ? "The copy of %s %s is of unknown age, or incomplete. %s"
-                                    .formatted(each.kind(), each.name(), each.problem())
+                            ? "The copy of %s is of unknown age, or incomplete. %s"
+                                    .formatted(each.subject(), each.problem())
                                     .strip()
-                            : "The copy of %s %s may lack what was written after %s, %s ago."
+                            : "The copy of %s may lack what was written after %s, %s ago."
                                     .formatted(
-                                            each.kind(),
-                                            each.name(),
+                                            each.subject(),
                                             now.minusMillis(each.lagMs())
                                                     .truncatedTo(ChronoUnit.MILLIS),
                                             each.lagText()));

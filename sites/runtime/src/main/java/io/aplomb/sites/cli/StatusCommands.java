@@ -39,16 +39,7 @@ final class StatusCommands {
                         "%s, epoch %d, %s"
                                 .formatted(status.holder(), status.epoch(), status.lease())));
         status.copies()
-                .forEach(
-                        each ->
-                                rows.add(
-                                        List.of(
-                                                "Lag:",
-                                                "%s %s %s"
-                                                        .formatted(
-                                                                each.kind(),
-                                                                each.name(),
-                                                                each.lagText()))));
+                .forEach(each -> rows.add(List.of("Lag:", each.subject() + " " + each.lagText())));
         status.problems().forEach(each -> rows.add(List.of("Problem:", each)));
         return TextTable.of(rows);
     }

@@ -130,9 +130,8 @@ final class Coordinator {
                                                 > limitMs)
                         .map(
                                 each ->
-                                        "the lag of %s %s is %s"
-                                                .formatted(
-                                                        each.kind(), each.name(), each.lagText()))
+                                        "the lag of %s is %s"
+                                                .formatted(each.subject(), each.lagText()))
                         .toList();
         if (!late.isEmpty()) {
             return raised(next, Kind.LAGGING, String.join("; ", late));

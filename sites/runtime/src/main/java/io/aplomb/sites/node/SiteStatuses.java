@@ -1,8 +1,9 @@
 package io.aplomb.sites.node;
 
-import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.api.platform.SiteStatus.SiteStep;
+import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.base.text.PartNames;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Divergence;
 import io.aplomb.sites.model.Item;
@@ -41,10 +42,9 @@ public final class SiteStatuses {
         report.ifPresent(each -> problems.addAll(member.differences(site, each.value())));
         for (SiteCopy each : copies) {
             if (!each.problem().isEmpty()) {
-                problems.add("%s %s: %s".formatted(each.kind(), each.name(), each.problem()));
+                problems.add("%s: %s".formatted(each.subject(), each.problem()));
             } else if (each.lagMs() > site.configuration().millis(SiteOption.MAX_LAG)) {
-                problems.add(
-                        "%s %s: the lag is %s".formatted(each.kind(), each.name(), each.lagText()));
+                problems.add("%s: the lag is %s".formatted(each.subject(), each.lagText()));
             }
         }
         for (Divergence each : site.writes().unacknowledged()) {
@@ -74,7 +74,11 @@ public final class SiteStatuses {
     static String notAdded(Item item, String site) {
         String place = item.kind() == Item.Kind.DIRECTORY ? " MACHINE:DIRECTORY" : "";
         return "%s is missing at %s; run there: aplomb site add %s %s"
-                .formatted(item.label(), site, item.kind().label(), item.name() + place);
+                .formatted(
+                        PartNames.of(item.kind().label(), item.name()),
+                        site,
+                        item.kind().label(),
+                        item.name() + place);
     }
 
     private static String terms(Pairing site) {
