@@ -86,7 +86,7 @@ final class Commands {
         return HelpText.rows(summaries);
     }
 
-    private static String summary(String name) {
+    static String summary(String name) {
         return switch (name) {
             case CommandLineProgram.PROXY ->
                     "The load balancer: takes the command line and the configuration of HAProxy.";

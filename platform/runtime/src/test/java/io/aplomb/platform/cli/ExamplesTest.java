@@ -224,16 +224,67 @@ class ExamplesTest {
     }
 
     @Test
-    void guides_showTheExample_andTheSameCommands() throws IOException {
+    void guides_showTheExamples() throws IOException {
         List<String> english = blocks("docs/getting-started/platform.md");
 
         assertThat(english).contains(Files.readString(EXAMPLES.resolve("portal/platform.yaml")));
-        assertThat(english).contains(Files.readString(EXAMPLES.resolve("wordpress/first.yaml")));
         for (String name : APPLICATIONS) {
             assertThat(blocks("docs/guides/applications.md"))
                     .contains(Files.readString(EXAMPLES.resolve(name + "/platform.yaml")));
         }
-        assertThat(blocks("docs/fr/plateforme.md")).containsExactlyElementsOf(english);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "plateforme, getting-started/platform",
+        "exploitation, guides/operations",
+        "bases-de-donnees, guides/databases"
+    })
+    void frenchPage_hasTheExamplesOfTheEnglishOne(String french, String english)
+            throws IOException {
+        assertThat(blocks("docs/fr/" + french + ".md"))
+                .isEqualTo(blocks("docs/" + english + ".md"));
+    }
+
+    @Test
+    void frenchExercises_areAmongTheEnglishOnes() throws IOException {
+        assertThat(blocks("docs/guides/exercises.md"))
+                .containsSubsequence(blocks("docs/fr/exercices.md"));
+    }
+
+    /** Each block replaces the section of the same name in the tutorial's file. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "entry",
+                "databases",
+                "valkey",
+                "storage",
+                "backups",
+                "alerts",
+                "network",
+                "sites",
+                "recipes",
+                "operations"
+            })
+    void sectionsOfAGuide_compile(String guide) throws IOException {
+        String portal = Files.readString(EXAMPLES.resolve("portal/platform.yaml"));
+        List<String> sections = blocks("docs/guides/" + guide + ".md", "yaml");
+        assertThat(sections).isNotEmpty();
+        for (String section : sections) {
+            String key = section.substring(0, section.indexOf(':'));
+            String others = portal.replaceFirst("(?m)^" + key + ":.*\n( .*\n)*", "");
+            assertThat(plan(others + section)).contains("Changes to portal");
+        }
+    }
+
+    @Test
+    void tutorial_showsThePlanOfItsFirstFile() throws IOException {
+        List<String> blocks = blocks("docs/getting-started/platform.md");
+
+        assertThat(plan(blocks.get(0)))
+                .containsSubsequence(
+                        blocks.get(1).lines().skip(1).filter(line -> !line.equals("...")).toList());
     }
 
     @Test
@@ -243,7 +294,11 @@ class ExamplesTest {
     }
 
     private static List<String> blocks(String page) throws IOException {
-        return Pattern.compile("```(?:yaml|sh|console)\n(.*?)```", Pattern.DOTALL)
+        return blocks(page, "yaml|sh|console");
+    }
+
+    private static List<String> blocks(String page, String languages) throws IOException {
+        return Pattern.compile("```(?:" + languages + ")\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(ProjectDirectory.root().resolve(page)))
                 .results()
                 .map(each -> each.group(1))
@@ -282,7 +337,8 @@ class ExamplesTest {
                 site, new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", haproxy)));
     }
 
-    private static void check(String name, String yaml) throws IOException {
+    /** Returns the output of {@code plan --show}, after parsing the generated configurations. */
+    private static String plan(String yaml) {
         StringBuilder text = new StringBuilder();
         for (Platform site : read(yaml).sites()) {
             Desired desired = compile(site);
@@ -298,11 +354,16 @@ class ExamplesTest {
                     .forEach(ExamplesTest::parseBalancer);
             parseResources(desired);
         }
+        return text.toString();
+    }
+
+    private static void check(String name, String yaml) throws IOException {
+        String text = plan(yaml);
         Path recorded = RECORDED.resolve(name + ".txt");
         if (GoldenFiles.isRecording()) {
             Files.writeString(recorded, text);
         }
-        assertThat(text.toString()).isEqualTo(Files.readString(recorded));
+        assertThat(text).isEqualTo(Files.readString(recorded));
     }
 
     private static ProxyFile parseBalancer(String text) {

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the MariaDB topologies of the lab, and the exercises of docs/guides/databases.md on the
+ * Tests the MariaDB topologies of the lab, and the exercises of docs/guides/exercises.md on the
  * servers that Debian's packages have created. See tests/soak/README.md.
  */
 @RunsClusters
 class DatabaseExercisesSoak {
-    private static final String GUIDE = "docs/guides/databases.md";
+    private static final String GUIDE = "docs/guides/exercises.md";
     private static final String TP5 = "## Two servers: TP5";
     private static final String MODULE16 = "## Servers that already replicate";
     private static final List<String> DATABASE_MACHINES = List.of("witness", "db2", "db1");

@@ -48,6 +48,7 @@ class DatabaseGuideTest {
         try {
             for (String command :
                     examples(ENGLISH).stream()
+                            .dropWhile(line -> !line.startsWith("aplomb lab up"))
                             .takeWhile(each -> !each.equals("aplomb lab down"))
                             .toList()) {
                 int status = run(command, printed);

@@ -94,9 +94,9 @@ class LabCommandTest {
         return outcome.output();
     }
 
-    /** Returns the commands of the page's walkthrough of the exercise, in order. */
+    /** Returns the commands of the walkthrough of the exercise, in order. */
     private static List<String> exercise() throws IOException {
-        String page = Files.readString(ProjectDirectory.root().resolve(PAGE));
+        String page = Files.readString(ProjectDirectory.root().resolve("docs/guides/exercises.md"));
         String section = page.substring(page.indexOf("## The exercise TP5"));
         return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
                 .matcher(section.substring(0, section.indexOf("\n## ")))

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @SystemTest
 @Timeout(1800)
 class PlatformFileSoak {
-    private static final String GUIDE = "docs/getting-started/platform.md";
+    private static final String GUIDE = "docs/getting-started/lab.md";
+    private static final String TUTORIAL = "docs/getting-started/platform.md";
 
     @TempDir private Path directory;
     private PlatformLab lab;
@@ -47,6 +49,43 @@ class PlatformFileSoak {
             output.append(lab.must(command));
         }
         return output.toString();
+    }
+
+    @Test
+    void tutorial_printsWhatItShows() throws Exception {
+        String page = Files.readString(ProjectDirectory.root().resolve(TUTORIAL));
+        Matcher blocks =
+                Pattern.compile("```(yaml|console)\n(.*?)```", Pattern.DOTALL)
+                        .matcher(page.substring(0, page.indexOf("## Deploy a real application")));
+        StringBuilder printed = new StringBuilder();
+        lab.must("aplomb lab up platform.yaml --empty");
+        while (blocks.find()) {
+            if (blocks.group(1).equals("yaml")) {
+                Files.writeString(directory.resolve("platform.yaml"), blocks.group(2));
+            } else {
+                printed.append(followSession(blocks.group(2)));
+            }
+        }
+        assertThat(printed).containsSubsequence("Visits: 1", "Visits: 2", "Passed");
+    }
+
+    /** Runs the commands after the prompts. Their output may differ only in its numbers. */
+    private String followSession(String block) throws Exception {
+        StringBuilder printed = new StringBuilder();
+        String output = "";
+        for (String line : block.lines().toList()) {
+            if (line.startsWith("$ ")) {
+                output =
+                        lab.must(
+                                line.substring(2)
+                                        .replaceFirst("^aplomb .*", "$0 --lab")
+                                        .replaceFirst("^curl", "aplomb lab exec client curl"));
+                printed.append(output);
+            } else if (!line.equals("...")) {
+                assertThat(output.replaceAll("\\d+", "N")).contains(line.replaceAll("\\d+", "N"));
+            }
+        }
+        return printed.toString();
     }
 
     @Test
