@@ -14,18 +14,12 @@ class CompliancePageTest {
             """
             # What is refused in HTTP/1.x messages
 
-            Generated from the table in the module `foundation/http`; every row has messages in its tests.
+            This page is generated from the table in the module `foundation/http`. A refused request gets 400 unless
+            another status is given, and its connection is closed. A refused response gives the client 502.
 
-            A refused request is answered with the status in its row and the connection is closed. A refused
-            response is answered to the client with 502. *relaxed* means: refused by default, let pass with
-            `option accept-invalid-http-request` (for requests) or `option accept-invalid-http-response` (for
-            responses). *tolerated* means: let pass in every mode, repaired where the row says so.
-            *unambiguous* means: let pass as HAProxy does; *relaxed* with `h1-dialect rfc`.
-            An nginx configuration accepts the *relaxed* and *unambiguous* requests that nginx accepts, if
-            their framing is clear, and refuses Content-Length with Transfer-Encoding.
-
-            | row | in | wrong | section | treatment |
-            |---|---|---|---|---|
+            `option accept-invalid-http-request` and `option accept-invalid-http-response` select the *relaxed mode*.
+            An nginx configuration accepts those requests of the relaxed mode that nginx accepts, if their framing
+            is clear, and refuses Content-Length with Transfer-Encoding.
             """;
 
     @Test
@@ -42,31 +36,34 @@ class CompliancePageTest {
 
     private static String render() {
         StringBuilder out = new StringBuilder(INTRODUCTION);
-        for (Violation row : Violation.values()) {
-            String where =
-                    switch (row.scope()) {
-                        case REQUEST -> "request";
-                        case RESPONSE -> "response";
-                        case BOTH -> "both";
+        for (Violation.Rule rule : Violation.Rule.values()) {
+            String title =
+                    switch (rule) {
+                        case NEVER -> "Always refused";
+                        case RELAXED -> "Refused except in relaxed mode";
+                        case UNAMBIGUOUS ->
+                                "Refused only with `h1-dialect rfc`, and not in relaxed mode";
+                        case ALWAYS -> "Always accepted";
                     };
-            String treatment =
-                    switch (row.rule()) {
-                        case NEVER -> "refused, " + row.status();
-                        case RELAXED -> "relaxed, " + row.status();
-                        case UNAMBIGUOUS -> "unambiguous";
-                        case ALWAYS -> "tolerated";
-                    };
-            out.append("| ")
-                    .append(
-                            String.join(
-                                    " | ",
-                                    row.name(),
-                                    where,
-                                    row.description(),
-                                    row.section(),
-                                    treatment))
-                    .append(" |\n");
+            out.append("\n## ").append(title).append("\n\n");
+            for (Violation row : Violation.values()) {
+                if (row.rule() == rule) {
+                    out.append(entry(row));
+                }
+            }
         }
         return out.toString();
+    }
+
+    private static String entry(Violation row) {
+        String where =
+                switch (row.scope()) {
+                    case REQUEST -> "requests, ";
+                    case RESPONSE -> "responses, ";
+                    case BOTH -> "";
+                };
+        String status = row.status() == 400 ? "" : ", status " + row.status();
+        return "- `%s` (%s%s%s): %s\n"
+                .formatted(row.name(), where, row.section(), status, row.description());
     }
 }

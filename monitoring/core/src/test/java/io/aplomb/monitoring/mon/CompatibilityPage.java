@@ -1,9 +1,8 @@
 package io.aplomb.monitoring.mon;
 
+import io.aplomb.base.config.Status;
 import io.aplomb.monitoring.mon.Directive.Scope;
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
+import io.aplomb.testkit.KeywordList;
 
 /** Generator of {@code docs/reference/compatibility-mon.md} from the directive table. */
 final class CompatibilityPage {
@@ -12,7 +11,7 @@ final class CompatibilityPage {
             """
             # Compatibility with mon.cf
 
-            Generated from the table of directives (`directives.tsv` of `formats`, package `mon`); a
+            Generated from the table of directives (`directives.tsv` of the module `monitoring/core`); a
             test compares the two. It has every directive that Mon 1.3.6 reads. A directive is
 
             - **honoured**: it does what mon(8) says; a note explains where Mon itself differs;
@@ -30,23 +29,11 @@ final class CompatibilityPage {
     static String render() {
         StringBuilder page = new StringBuilder(HEAD);
         for (Scope scope : Scope.values()) {
-            List<Directive> rows = DirectiveTable.in(scope);
-            page.append("\n## ").append(scope.title()).append("\n\nHonoured: ");
-            page.append(
-                    rows.stream()
-                            .filter(row -> row.note().isEmpty())
-                            .map(row -> "`" + row.name() + "`")
-                            .collect(Collectors.joining(" ")));
-            page.append('\n');
-            List<Directive> noted = rows.stream().filter(row -> !row.note().isEmpty()).toList();
-            if (!noted.isEmpty()) {
-                page.append("\n| directive | status | note |\n|---|---|---|\n");
+            KeywordList<Status> list = new KeywordList<>();
+            for (Directive row : DirectiveTable.in(scope)) {
+                list.add(row.status(), row.name(), "", row.note());
             }
-            for (Directive row : noted) {
-                page.append("| `").append(row.name()).append("` | ");
-                page.append(row.status().name().toLowerCase(Locale.ROOT));
-                page.append(" | ").append(row.note()).append(" |\n");
-            }
+            page.append("\n## ").append(scope.title()).append('\n').append(list.render("**%s**"));
         }
         return page.toString();
     }

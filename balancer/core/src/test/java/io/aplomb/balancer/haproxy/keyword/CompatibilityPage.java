@@ -1,10 +1,9 @@
 package io.aplomb.balancer.haproxy.keyword;
 
 import io.aplomb.base.config.Status;
-import java.util.Arrays;
+import io.aplomb.testkit.KeywordList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Generator of {@code docs/reference/compatibility.md} from the keyword table. */
 final class CompatibilityPage {
@@ -22,8 +21,8 @@ final class CompatibilityPage {
             - **accepted**: it is read, has no effect, and a notice explains why;
             - **refused**: the configuration is rejected with the position and an alternative.
 
-            An unlisted keyword is refused too, and the closest one is suggested. "gone 2.1" means
-            that HAProxy itself removed the keyword in that version.
+            An unlisted keyword is refused too, and the closest one is suggested. A keyword with a note shows the
+            version that added it after 2.6, or that removed it ("gone 2.1").
 
             """;
 
@@ -33,13 +32,6 @@ final class CompatibilityPage {
     static String render(KeywordTable table) {
         StringBuilder page = new StringBuilder(HEAD);
         page.append(baseline(table));
-        page.append("| | honoured | obsolete | accepted | refused |\n|---|---:|---:|---:|---:|\n");
-        for (Scope scope : Scope.values()) {
-            List<Keyword> rows = table.in(scope);
-            page.append("| [").append(scope.title()).append("](#").append(anchor(scope));
-            page.append(") |").append(counts(rows)).append('\n');
-        }
-        page.append("| **all** |").append(counts(table.all())).append('\n');
         for (Scope scope : Scope.values()) {
             section(page, scope, table.in(scope));
         }
@@ -56,8 +48,7 @@ final class CompatibilityPage {
                         .toList();
         return """
                 Of the %d keywords of **HAProxy 2.6** alone, %s are honoured, %s accepted without effect
-                and %s refused. The aim is more than 95 %% honoured. All versions together:
-
+                and %s refused.
                 """
                 .formatted(
                         rows.size(),
@@ -71,38 +62,16 @@ final class CompatibilityPage {
         return String.format(Locale.ROOT, "%d (%.1f %%)", count, 100.0 * count / rows.size());
     }
 
-    private static String counts(List<Keyword> rows) {
-        return Arrays.stream(Status.values())
-                .map(status -> rows.stream().filter(row -> row.status() == status).count())
-                .map(count -> " " + count + " |")
-                .collect(Collectors.joining());
-    }
-
-    private static String anchor(Scope scope) {
-        return scope.title().toLowerCase(Locale.ROOT).replaceAll("[^a-z -]", "").replace(' ', '-');
-    }
-
     private static void section(StringBuilder page, Scope scope, List<Keyword> rows) {
         String title = scope.title();
         page.append("\n## ").append(title.substring(0, 1).toUpperCase(Locale.ROOT));
         page.append(title.substring(1)).append('\n');
-        String plain =
-                rows.stream()
-                        .filter(row -> row.status() == Status.HONOURED && row.note().isEmpty())
-                        .map(row -> "`" + row.name() + "`")
-                        .collect(Collectors.joining(" "));
-        if (!plain.isEmpty()) {
-            page.append("\nHonoured: ").append(plain).append('\n');
+        KeywordList<Status> list = new KeywordList<>();
+        for (Keyword row : rows) {
+            // The note of an extension says that HAProxy lacks it.
+            boolean showsVersion = !row.note().isEmpty() && !row.version().matches("2\\.6|aplomb");
+            list.add(row.status(), row.name(), showsVersion ? row.version() : "", row.note());
         }
-        List<Keyword> noted = rows.stream().filter(row -> !row.note().isEmpty()).toList();
-        if (noted.isEmpty()) {
-            return;
-        }
-        page.append("\n| keyword | version | status | note |\n|---|---|---|---|\n");
-        for (Keyword row : noted) {
-            page.append("| `").append(row.name()).append("` | ").append(row.version());
-            page.append(" | ").append(row.status().name().toLowerCase(Locale.ROOT));
-            page.append(" | ").append(row.note().replace("|", "\\|")).append(" |\n");
-        }
+        page.append(list.render("**%s**"));
     }
 }

@@ -1,9 +1,7 @@
 package io.aplomb.balancer.nginx.keyword;
 
 import io.aplomb.base.config.Status;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import io.aplomb.testkit.KeywordList;
 import java.util.stream.Collectors;
 
 /** Generator of {@code docs/guides/migrating-from-nginx.md} from the directive table. */
@@ -13,7 +11,8 @@ final class CompatibilityPage {
             """
             # Migrating from nginx
 
-            `aplomb proxy` runs an nginx load balancer configuration unmodified:
+            This guide is for those who replace nginx and keep its configuration. In a platform file, `entry` and an
+            application's `php` and `static` do the same work.
 
             ```
             aplomb proxy -c -f /etc/nginx/nginx.conf     # check it; changes nothing
@@ -21,8 +20,7 @@ final class CompatibilityPage {
             ```
 
             A single `conf.d` file works too. Aplomb recognizes the language by the file name
-            (`*nginx.conf`) or contents. The features of [the load balancer](load-balancer.md) remain
-            available: statistics, the timeline, and reloads with `kill -HUP` that survive errors.
+            (`*nginx.conf`) or contents.
 
             ```nginx
             upstream shop {
@@ -41,8 +39,7 @@ final class CompatibilityPage {
             }
             ```
 
-            Tests send the same requests to nginx 1.22 and to Aplomb with the same configurations, and
-            compare the status, headers, selected server and forwarded request. The differences are:
+            ## Differences from nginx 1.22
 
             - certbot's certificates and `--webroot` work, and renewed files are reloaded automatically. Its
               `--nginx` plugin does not, because it runs the nginx program.
@@ -67,9 +64,7 @@ final class CompatibilityPage {
             ## Files, PHP and subrequests
 
             `root`, `alias`, `index`, `try_files`, `error_page`, `autoindex`, ranges and conditional requests work
-            as in nginx, and so do `fastcgi_pass`, `auth_request` and `X-Accel-Redirect`. The tests compare forty
-            configurations of common applications, from WordPress and Nextcloud to oauth2-proxy, with nginx. Three of
-            them are refused, because they need `uwsgi_pass`, `ssi` and `limit_rate`. `fastcgi_cache` is refused too.
+            as in nginx, and so do `fastcgi_pass`, `auth_request` and `X-Accel-Redirect`.
 
             - The serving user must be able to read the files. Under [`aplomb daemon`](service.md) that is `aplomb`,
               unless the file has a `user`.
@@ -86,14 +81,8 @@ final class CompatibilityPage {
             [supervisor](data-plane.md) keeps root's privileges, as nginx's master does. It stays in the
             foreground unless the file says `daemon on`, and writes a pid file only if `pid` names one.
 
-            | signal | `aplomb proxy -f FILE -s ...` | effect |
-            |---|---|---|
-            | `TERM`, `INT` | `stop` | exit at once |
-            | `QUIT` | `quit` | close the listeners, and exit after the last request |
-            | `HUP` | `reload` | reload the configuration, or keep it if the new one has errors; reopen the logs |
-            | `USR1` | `reopen` | reopen the logs |
-            | `USR2` | | start the program again on the same sockets, and rename the pid file to `NAME.oldbin`; then send `QUIT` to the old process |
-            | `WINCH` | | in the background, stop accepting until the next `HUP`; ignored after `USR2`, so the old process serves until `QUIT` |
+            The signals and `-s` have nginx's meanings, except that `WINCH` is ignored after `USR2`: the old process
+            serves until `QUIT`.
 
             Java's tools send `QUIT` to attach to a process, so `jcmd` and `jstack` stop this one. Under
             [`aplomb daemon`](service.md) the signals have the daemon's meanings, and a log file that was renamed
@@ -113,10 +102,8 @@ final class CompatibilityPage {
 
             ## Buffering
 
-            By default, the whole body of a request is read before a server is contacted, and is then sent with a
-            `Content-Length`. A response is read as fast as the server sends it, up to `proxy_buffers` and
-            `proxy_max_temp_file_size`; a server can switch that off with `X-Accel-Buffering: no`. Its connection
-            counts towards `max_conns` and `$upstream_response_time` until the client has the response.
+            Requests and responses are buffered as in nginx, but a server's connection counts towards `max_conns` and
+            `$upstream_response_time` until the client has the response.
 
             What exceeds the memory buffers goes to a temporary file. If that cannot be written, a request gets
             500, and a response continues at the pace of the client.
@@ -127,7 +114,7 @@ final class CompatibilityPage {
 
             ## Limitations
 
-            The table of [refused directives](#refused) gives an alternative to each. The most common are `uwsgi_pass`,
+            The list of [refused directives](#refused) gives an alternative to each. The most common are `uwsgi_pass`,
             `fastcgi_cache`, `ssi`, `limit_rate` and `disable_symlinks`. In addition, `stream` supports neither TLS nor
             UDP, `geo` ignores the port of an address, and `expires modified` is not supported.
 
@@ -136,38 +123,32 @@ final class CompatibilityPage {
             Generated from the directive table (`directives.tsv` of the module `balancer/core`); a test
             compares the two. A directive is **honoured**, **accepted** (it has no effect, and a notice
             explains why) or **refused** (with its position and an alternative). An unlisted directive
-            is refused too, and the closest one is suggested.
+            is refused too, and the closest one is suggested. A directive is supported in a `stream` block only if it
+            is marked "stream"; the mark does not exclude its usual places in `http`.
             """;
 
     private CompatibilityPage() {}
 
     /** Returns the page as Markdown, ending with a newline. */
     static String render() {
-        StringBuilder page = new StringBuilder(HEAD);
-        for (Status status : List.of(Status.HONOURED, Status.ACCEPTED, Status.REFUSED)) {
-            page.append("\n### ").append(title(status)).append("\n\n");
-            page.append("| directive | in | note |\n|---|---|---|\n");
-            DirectiveTable.ROWS.stream()
-                    .filter(rule -> rule.status() == status)
-                    .forEach(rule -> page.append(row(rule)));
+        KeywordList<Status> list = new KeywordList<>();
+        for (DirectiveSpec rule : DirectiveTable.ROWS) {
+            list.add(rule.status(), rule.name(), qualifier(rule), rule.note());
         }
-        return page.toString();
+        return HEAD + list.render("### %s");
     }
 
-    private static String title(Status status) {
-        String name = status.name().toLowerCase(Locale.ROOT);
-        return Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    }
-
-    private static String row(DirectiveSpec rule) {
-        return "| `%s` | %s | %s |\n"
-                .formatted(rule.name(), contexts(rule.contexts()), rule.note());
-    }
-
-    private static String contexts(Set<DirectiveContext> contexts) {
-        return contexts.stream()
-                .sorted()
-                .map(DirectiveContext::title)
-                .collect(Collectors.joining(", "));
+    /** Names the contexts only to tell two rows apart, or to show that {@code stream} is one. */
+    private static String qualifier(DirectiveSpec rule) {
+        String contexts =
+                rule.contexts().stream()
+                        .sorted()
+                        .map(DirectiveContext::title)
+                        .collect(Collectors.joining(", "));
+        if (DirectiveTable.ROWS.stream().filter(row -> row.name().equals(rule.name())).count()
+                > 1) {
+            return contexts;
+        }
+        return contexts.contains("stream") ? "stream" : "";
     }
 }

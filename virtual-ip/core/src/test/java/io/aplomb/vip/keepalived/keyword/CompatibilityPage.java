@@ -1,10 +1,9 @@
 package io.aplomb.vip.keepalived.keyword;
 
 import io.aplomb.base.config.Status;
-import java.util.Arrays;
+import io.aplomb.testkit.KeywordList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Generator of {@code docs/reference/compatibility-keepalived.md} from the keyword table. */
 final class CompatibilityPage {
@@ -13,7 +12,7 @@ final class CompatibilityPage {
             """
             # Compatibility with keepalived.conf
 
-            Generated from the keyword table (`keywords.tsv` of `formats`, package `keepalived`); a
+            Generated from the keyword table (`keywords.tsv` of the module `virtual-ip/core`); a
             test compares the two. The table knows every keyword of keepalived.conf(5) of version
             2.2.7. A keyword is
 
@@ -28,7 +27,6 @@ final class CompatibilityPage {
             `${NAME}`, the predefined `${_PWD}` and the like, conditions (`@id`, `@^id`), `~SEQ`,
             `~SEQx` and `~LST`. Where keepalived reports a mistake and continues, Aplomb continues with a
             warning that says what is ignored or assumed.
-
             """;
 
     private CompatibilityPage() {}
@@ -36,50 +34,18 @@ final class CompatibilityPage {
     /** Returns the page as Markdown, with a trailing newline. */
     static String render(KeywordTable table) {
         StringBuilder page = new StringBuilder(HEAD);
-        page.append("| | honoured | obsolete | accepted | refused |\n|---|---:|---:|---:|---:|\n");
-        for (Scope scope : Scope.values()) {
-            page.append("| [").append(scope.title()).append("](#").append(anchor(scope));
-            page.append(") |").append(counts(table.in(scope))).append('\n');
-        }
-        page.append("| **all** |").append(counts(table.all())).append('\n');
         for (Scope scope : Scope.values()) {
             section(page, scope, table.in(scope));
         }
         return page.toString();
     }
 
-    private static String counts(List<Keyword> rows) {
-        return Arrays.stream(Status.values())
-                .map(status -> rows.stream().filter(row -> row.status() == status).count())
-                .map(count -> " " + count + " |")
-                .collect(Collectors.joining());
-    }
-
-    private static String anchor(Scope scope) {
-        return scope.title().toLowerCase(Locale.ROOT).replace(' ', '-');
-    }
-
     private static void section(StringBuilder page, Scope scope, List<Keyword> rows) {
         String title = scope.title();
         page.append("\n## ").append(title.substring(0, 1).toUpperCase(Locale.ROOT));
         page.append(title.substring(1)).append('\n');
-        String plain =
-                rows.stream()
-                        .filter(row -> row.note().isEmpty())
-                        .map(row -> "`" + row.name() + "`")
-                        .collect(Collectors.joining(" "));
-        if (!plain.isEmpty()) {
-            page.append("\nHonoured: ").append(plain).append('\n');
-        }
-        List<Keyword> noted = rows.stream().filter(row -> !row.note().isEmpty()).toList();
-        if (noted.isEmpty()) {
-            return;
-        }
-        page.append("\n| keyword | status | note |\n|---|---|---|\n");
-        for (Keyword row : noted) {
-            page.append("| `").append(row.name()).append("` | ");
-            page.append(row.status().name().toLowerCase(Locale.ROOT));
-            page.append(" | ").append(row.note().replace("|", "\\|")).append(" |\n");
-        }
+        KeywordList<Status> list = new KeywordList<>();
+        rows.forEach(row -> list.add(row.status(), row.name(), "", row.note()));
+        page.append(list.render("**%s**"));
     }
 }
