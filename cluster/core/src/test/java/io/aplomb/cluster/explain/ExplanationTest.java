@@ -52,15 +52,15 @@ class ExplanationTest {
     }
 
     @Test
-    void documentedDecision_matchesScheduler() throws IOException {
+    void simulation_matchesGoldenFile() throws IOException {
         var time =
                 new WhatIf.Time(
                         NOW, WhatIf.Time.Origin.OPTION, Optional.of("2026-03-01T12:00:00Z"));
         var question =
                 new WhatIf.Request(time, WhatIf.Depth.SIMULATE, List.of(), List.of(), false, false);
-        assertThat(ProjectDirectory.root().resolve("docs/internals/scheduler.md"))
-                .content()
-                .contains(WhatIf.run(state(), question).text().stripTrailing().replace('\t', ' '));
+        assertThat(DIRECTORY.resolve("simulation.txt"))
+                .hasContent(
+                        WhatIf.run(state(), question).text().stripTrailing().replace('\t', ' '));
     }
 
     @Test
