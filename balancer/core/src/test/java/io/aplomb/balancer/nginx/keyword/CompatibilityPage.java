@@ -138,7 +138,7 @@ final class CompatibilityPage {
         return HEAD + list.render("### %s");
     }
 
-    /** Names the contexts only to tell two rows apart, or to show that {@code stream} is one. */
+    /** Names the contexts only to distinguish two rows, or to show that {@code stream} is one. */
     private static String qualifier(DirectiveSpec rule) {
         String contexts =
                 rule.contexts().stream()
