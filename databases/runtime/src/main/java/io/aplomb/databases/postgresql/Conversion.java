@@ -192,33 +192,57 @@ final class Conversion {
      * @return the identifier of the new data
      */
     String run(Path source, Consumer<String> progress) throws IOException, InterruptedException {
-        try (CopyProgress _ = CopyProgress.watch("running pg_upgrade", result(), progress)) {
-            runUpgrade(source);
+        boolean clones = canClone(source);
+        String step = clones ? "running pg_upgrade --clone" : "running pg_upgrade";
+        try (CopyProgress _ = CopyProgress.watch(step, result(), progress)) {
+            runUpgrade(source, clones);
         }
         progress.accept("starting version %d without a network".formatted(version()));
         complete();
         return new DataDirectory(target).identity();
     }
 
-    private void runUpgrade(Path source) throws IOException, InterruptedException {
+    /**
+     * Returns whether the file system can share blocks between the two clusters. Unlike a hard
+     * link, a clone leaves the old data usable.
+     */
+    private boolean canClone(Path source) throws InterruptedException {
+        try {
+            String _ =
+                    account.run(
+                            "cp",
+                            "--reflink=always",
+                            source.resolve("global/pg_control").toString(),
+                            work.resolve("clone-test").toString());
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private void runUpgrade(Path source, boolean clones) throws IOException, InterruptedException {
         String options = String.join(" ", upgradeOptions());
         List<String> command =
-                List.of(
-                        "setpriv",
-                        "--pdeathsig",
-                        "KILL",
-                        "--",
-                        "env",
-                        "--chdir=" + work,
-                        target.program("pg_upgrade"),
-                        "--old-bindir=" + former.programs(),
-                        "--new-bindir=" + target.programs(),
-                        "--old-datadir=" + source,
-                        "--new-datadir=" + result(),
-                        "--old-options=" + options,
-                        "--new-options=" + options,
-                        "--username=" + superuser,
-                        "--jobs=" + Runtime.getRuntime().availableProcessors());
+                new ArrayList<>(
+                        List.of(
+                                "setpriv",
+                                "--pdeathsig",
+                                "KILL",
+                                "--",
+                                "env",
+                                "--chdir=" + work,
+                                target.program("pg_upgrade"),
+                                "--old-bindir=" + former.programs(),
+                                "--new-bindir=" + target.programs(),
+                                "--old-datadir=" + source,
+                                "--new-datadir=" + result(),
+                                "--old-options=" + options,
+                                "--new-options=" + options,
+                                "--username=" + superuser,
+                                "--jobs=" + Runtime.getRuntime().availableProcessors()));
+        if (clones) {
+            command.add("--clone");
+        }
         ProcessRunner.Result result =
                 SystemPrograms.runner(account.command(command))
                         .captureMerged(MAX_OUTPUT_BYTES)

@@ -29,6 +29,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades two real servers on loopback addresses, whose data directory is the same for both
- * versions. The test takes the steps that a cluster would take.
+ * versions. The test takes the steps that a cluster would take. With {@code java.io.tmpdir} on XFS,
+ * the files are cloned.
  */
 @SystemTest
 @Timeout(600)
@@ -119,7 +121,10 @@ class PostgresqlUpgraderSoak {
         query("n1", "CREATE TABLE public.marks AS SELECT 1 AS id");
         Upgrader.Findings found = first.upgrader().inspect(target);
         assertThat(found.obstacles()).isEmpty();
-        System.out.println("the check took " + first.upgrader().rehearse(target, _ -> {}));
+        List<String> steps = new CopyOnWriteArrayList<>();
+        System.out.println("the check took " + first.upgrader().rehearse(target, steps::add));
+        boolean clones = List.of("xfs", "btrfs").contains(Files.getFileStore(directory).type());
+        assertThat(steps).contains(clones ? "running pg_upgrade --clone" : "running pg_upgrade");
         query("n1", "INSERT INTO public.marks VALUES (2)");
 
         set =
