@@ -4,6 +4,13 @@ import java.util.Locale;
 
 /** The texts for amounts of data, and for the progress of a copy. Thread-safe. */
 public final class Amounts {
+    /**
+     * Before this share or this amount is done, the delay at the start distorts the average rate.
+     */
+    private static final double ESTIMATE_SHARE = 0.05;
+
+    private static final int ESTIMATE_BYTES = 1 << 30;
+
     private Amounts() {}
 
     /** Returns a size in MiB or GiB. */
@@ -25,7 +32,7 @@ public final class Amounts {
         String total = doneBytes < totalBytes ? " of " + size(totalBytes) : "";
         String amount =
                 "%s%s at %s/s".formatted(size(doneBytes), total, size((long) bytesPerSecond));
-        if (doneBytes == 0 || total.isEmpty()) {
+        if (total.isEmpty() || doneBytes < Math.min(ESTIMATE_SHARE * totalBytes, ESTIMATE_BYTES)) {
             return amount;
         }
         long leftSeconds = (long) Math.ceil((totalBytes - doneBytes) / bytesPerSecond);

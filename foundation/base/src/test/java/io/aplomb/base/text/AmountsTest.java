@@ -17,6 +17,13 @@ class AmountsTest {
     }
 
     @Test
+    void progress_justAfterASlowStart_hasNoTimeLeft() {
+        assertThat(Amounts.progress(MIB, 10_240 * MIB, 5_000))
+                .isEqualTo("1.0 MiB of 10.0 GiB at 0.2 MiB/s");
+        assertThat(Amounts.progress(1024 * MIB, 1024 * 1024 * MIB, 10_000)).endsWith(" left");
+    }
+
+    @Test
     void progress_beyondTheEstimate_hasNoTotal() {
         assertThat(Amounts.progress(100 * MIB, MIB, 10_000)).isEqualTo("100.0 MiB at 10.0 MiB/s");
     }
