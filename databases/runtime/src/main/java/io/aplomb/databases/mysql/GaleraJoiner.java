@@ -62,7 +62,8 @@ final class GaleraJoiner {
             process.join(position());
         }
         try (CopyProgress _ =
-                CopyProgress.watch(installation.data().resolve(".sst"), this::showTransfer)) {
+                CopyProgress.watch(
+                        "cloning", installation.data().resolve(".sst"), 0, this::showTransfer)) {
             awaitSynced();
         }
         if (Primary.isWritable(instance.session())) {

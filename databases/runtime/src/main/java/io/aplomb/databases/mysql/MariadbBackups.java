@@ -59,6 +59,11 @@ public final class MariadbBackups implements BackupEngine {
         return installation.data();
     }
 
+    @Override
+    public long estimateBytes() {
+        return Rebuild.estimateBytes(() -> instance.connect(Session.TIMEOUT));
+    }
+
     private String backupProgram(String name) throws IOException {
         try {
             return installation.program(name);

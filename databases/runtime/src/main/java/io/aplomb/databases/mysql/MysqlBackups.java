@@ -61,6 +61,11 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     @Override
+    public long estimateBytes() {
+        return Rebuild.estimateBytes(() -> instance.connect(Session.TIMEOUT));
+    }
+
+    @Override
     public long dumpSpaceBytes() throws IOException {
         try (Session session = instance.connect(Duration.ofMinutes(5))) {
             return session.row(

@@ -100,7 +100,13 @@ final class Rebuild {
         remove(work);
         account.createDirectory(work);
         Path copy;
-        try (CopyProgress _ = CopyProgress.watch(work, environment::progress)) {
+        long totalBytes = estimateBytes(upstream::connect);
+        try (CopyProgress _ =
+                CopyProgress.watch("cloning", work, totalBytes, environment::progress)) {
+            if (!instance.isMember()) {
+                // The other checks measure the local data, which a new member lacks.
+                CloneChecks.requireRoom(work, totalBytes);
+            }
             copy = copy(upstream, primary);
         } catch (IOException failed) {
             instance.kill();
@@ -122,6 +128,19 @@ final class Rebuild {
         account.actingOn(installation.data())
                 .run(() -> AtomicFile.rename(complete, installation.data()));
         remove(work);
+    }
+
+    /**
+     * Returns the size of a server's tables according to their statistics, or 0 if it is unknown.
+     */
+    static long estimateBytes(Instance.Connector server) {
+        try (Session session = server.connect()) {
+            return session.row(
+                            "SELECT IFNULL(SUM(data_length + index_length), 0) AS bytes FROM information_schema.tables")
+                    .number("bytes");
+        } catch (IOException _) {
+            return 0;
+        }
     }
 
     /**

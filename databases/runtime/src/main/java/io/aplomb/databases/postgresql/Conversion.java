@@ -194,7 +194,9 @@ final class Conversion {
     String run(Path source, Consumer<String> progress) throws IOException, InterruptedException {
         boolean clones = canClone(source);
         String step = clones ? "running pg_upgrade --clone" : "running pg_upgrade";
-        try (CopyProgress _ = CopyProgress.watch(step, result(), progress)) {
+        try (CopyProgress _ =
+                CopyProgress.watch(
+                        step, result(), CopyProgress.sizeBytes(source.resolve("base")), progress)) {
             runUpgrade(source, clones);
         }
         progress.accept("starting version %d without a network".formatted(version()));

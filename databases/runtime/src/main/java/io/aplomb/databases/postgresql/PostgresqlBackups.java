@@ -3,6 +3,7 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.CopyProgress;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.OwnedTable;
 import io.aplomb.databases.server.TemporaryServer;
@@ -106,6 +107,11 @@ public final class PostgresqlBackups implements BackupEngine {
     @Override
     public Path dataDirectory() {
         return installation.data();
+    }
+
+    @Override
+    public long estimateBytes() {
+        return CopyProgress.sizeBytes(installation.data().resolve("base"));
     }
 
     private Session connect() throws IOException {

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -83,7 +82,9 @@ final class PostgresqlUpgrader implements Upgrader {
         progress.accept("creating an empty cluster");
         Conversion conversion = prepare(target);
         try {
-            try (CopyProgress _ = CopyProgress.watch("copying the data", copy, progress)) {
+            long totalBytes = CopyProgress.sizeBytes(instance.get().data().resolve("base"));
+            try (CopyProgress _ =
+                    CopyProgress.watch("copying the data", copy, totalBytes, progress)) {
                 copyData(copy);
             }
             progress.accept("recovering the copy");
@@ -123,13 +124,7 @@ final class PostgresqlUpgrader implements Upgrader {
                         "--checkpoint=fast",
                         "--no-manifest",
                         "--no-sync");
-        String _ =
-                current.account()
-                        .run(
-                                command,
-                                Map.of("PGPASSWORD", self.password()),
-                                "",
-                                Instance.LONG_LIMIT);
+        String _ = current.account().run(command, self.copyEnvironment(), "", Instance.LONG_LIMIT);
     }
 
     @Override

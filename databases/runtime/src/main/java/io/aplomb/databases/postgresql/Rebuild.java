@@ -103,7 +103,12 @@ final class Rebuild {
     /** Copies the data, with the files behind its links, which the server will go on using. */
     private void copyData(Path saved) throws IOException, InterruptedException {
         CloneChecks.requireRoom(account, List.of(installation.data()), "");
-        run("cp", "-a", installation.data().toString(), saved.toString());
+        long totalBytes = CopyProgress.sizeBytes(installation.data());
+        try (CopyProgress _ =
+                CopyProgress.watch(
+                        "saving the diverged data", saved, totalBytes, environment::progress)) {
+            run("cp", "-a", installation.data().toString(), saved.toString());
+        }
         for (LinkedDirectory each : LinkedDirectory.of(installation, installation.data())) {
             each.copyInto(saved);
         }
@@ -183,8 +188,13 @@ final class Rebuild {
         account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
         Path copy = installation.sibling("aplomb-clone");
         removeCopy(copy, layout);
+        long totalBytes = primaryBytes();
+        if (!instance.data().identity().equals(environment.identity())) {
+            // The other checks measure the local data, which a new member lacks.
+            CloneChecks.requireRoom(Objects.requireNonNull(copy.getParent()), totalBytes);
+        }
         try (CopyProgress _ =
-                CopyProgress.watch("cloning", copy, primaryBytes(), environment::progress)) {
+                CopyProgress.watch("cloning", copy, totalBytes, environment::progress)) {
             fetch(copy, layout);
             if (diverged) {
                 saveData();
@@ -312,7 +322,6 @@ final class Rebuild {
     }
 
     private void runWithPassword(String... program) throws IOException, InterruptedException {
-        Map<String, String> password = Map.of("PGPASSWORD", upstream.password());
-        account.run(List.of(program), password, "", Instance.LONG_LIMIT);
+        account.run(List.of(program), upstream.copyEnvironment(), "", Instance.LONG_LIMIT);
     }
 }

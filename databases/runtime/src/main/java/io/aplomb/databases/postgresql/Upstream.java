@@ -44,6 +44,14 @@ record Upstream(String node, String address, int port, String password) {
     }
 
     /**
+     * Returns the environment of a program that copies the data. pg_basebackup does not answer the
+     * WAL sender while its disk is busy, so the short timeout for standbys must not apply.
+     */
+    Map<String, String> copyEnvironment() {
+        return Map.of("PGPASSWORD", password, "PGOPTIONS", "--wal_sender_timeout=10min");
+    }
+
+    /**
      * Returns the parameters that attach a standby. Without the TCP timeout, a sender that blocks
      * on a dead standby keeps its slot, and the checkpoint that must invalidate the slot waits.
      */

@@ -59,6 +59,16 @@ public final class CloneChecks {
         }
     }
 
+    /** Fails unless the file system of an existing directory has room for data of a known size. */
+    public static void requireRoom(Path directory, long sizeBytes) throws IOException {
+        long freeBytes = directory.toFile().getUsableSpace();
+        if (freeBytes < sizeBytes) {
+            throw new IOException(
+                    "the file system of %s has %d MiB free, and the copy needs %d MiB"
+                            .formatted(directory, freeBytes >> 20, sizeBytes >> 20));
+        }
+    }
+
     /** Returns the error of an automatic clone that has failed a check. */
     public static IOException notBegun(IOException failed, Environment environment) {
         return new IOException(

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -23,31 +23,23 @@ public final class CopyProgress implements AutoCloseable {
         this.loop = loop;
     }
 
-    /** Starts to report, once a second. */
-    public static CopyProgress watch(Path directory, Consumer<String> progress) {
-        return watch("cloning", directory, progress);
-    }
-
-    /** Starts to report other work that fills a directory. */
-    public static CopyProgress watch(String work, Path directory, Consumer<String> progress) {
-        return watch(work, directory, 0, progress);
-    }
-
     /**
-     * Starts to report the time left too, from an estimate of the final size; 0 if there is none.
+     * Starts to report, once a second if the size has changed.
+     *
+     * @param totalBytes an estimate of the final size, or 0
      */
     public static CopyProgress watch(
             String work, Path directory, long totalBytes, Consumer<String> progress) {
         progress.accept(work);
         long startMs = SystemClock.nowMs();
+        AtomicLong shownBytes = new AtomicLong();
         Loop.Task report =
-                () ->
-                        size(directory)
-                                .ifPresent(
-                                        bytes ->
-                                                progress.accept(
-                                                        describe(
-                                                                work, bytes, totalBytes, startMs)));
+                () -> {
+                    long bytes = sizeBytes(directory);
+                    if (bytes > 0 && shownBytes.getAndSet(bytes) != bytes) {
+                        progress.accept(describe(work, bytes, totalBytes, startMs));
+                    }
+                };
         Loop loop =
                 new Loop("db-clone-progress", report, INTERVAL::toMillis).startingAfter(INTERVAL);
         loop.start();
@@ -58,18 +50,18 @@ public final class CopyProgress implements AutoCloseable {
         return work + ": " + Amounts.progress(bytes, totalBytes, SystemClock.nowMs() - startMs);
     }
 
-    private static OptionalLong size(Path directory) {
+    /** Returns the size of the files below a directory, or 0 if it cannot be measured. */
+    public static long sizeBytes(Path directory) {
         try {
             return SystemAccount.controlling(directory)
                     .call(
                             () -> {
                                 try (Stream<Path> files = Files.walk(directory)) {
-                                    return OptionalLong.of(
-                                            files.mapToLong(each -> each.toFile().length()).sum());
+                                    return files.mapToLong(each -> each.toFile().length()).sum();
                                 }
                             });
         } catch (IOException | UncheckedIOException _) {
-            return OptionalLong.empty();
+            return 0;
         }
     }
 

@@ -29,7 +29,8 @@ public record DataCopy(Account account, Path data) {
     public Path create(Consumer<String> progress) throws IOException, InterruptedException {
         remove();
         account.createDirectory(path());
-        try (CopyProgress _ = CopyProgress.watch(path(), progress)) {
+        long totalBytes = CopyProgress.sizeBytes(data);
+        try (CopyProgress _ = CopyProgress.watch("cloning", path(), totalBytes, progress)) {
             // Through a link, such as that of a tablespace, the second server would change the
             // original.
             String links = run("find", data + "/", "-type", "l", "-print", "-quit");
@@ -38,7 +39,12 @@ public record DataCopy(Account account, Path data) {
                         "the data cannot be copied, because it has the symbolic link "
                                 + links.strip());
             }
-            run("cp", "-aT", "--reflink=auto", "--", data + "/", path().toString());
+            try {
+                run("cp", "-aT", "--reflink=always", "--", data + "/", path().toString());
+            } catch (IOException cannotShareBlocks) {
+                CloneChecks.requireRoom(path(), totalBytes);
+                run("cp", "-afT", "--", data + "/", path().toString());
+            }
             return path();
         } catch (IOException failed) {
             remove(); // the disk may be full

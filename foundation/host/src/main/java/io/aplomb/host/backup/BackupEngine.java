@@ -76,6 +76,11 @@ public interface BackupEngine {
     /** Returns the data directory of the set's server, which need not exist. */
     Path dataDirectory();
 
+    /** Returns an estimate of the size of a {@link #dump}, or 0 if there is none. */
+    default long estimateBytes() {
+        return 0;
+    }
+
     /** Returns the space, in bytes, that {@link #dump} needs in its work directory. */
     default long dumpSpaceBytes() throws IOException {
         return 0;

@@ -4,11 +4,14 @@ import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
 import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,9 +33,14 @@ public record FileRestore(Supplement supplement, Path work) {
             trap 'rm -rf --one-file-system -- "$temporary"' EXIT
             case $(stat -L -c %u:%a /proc/self/fd/6) in "$(id -u)":*700) ;; *) echo "the directory $temporary is not private" >&2; exit 1; esac
             find "$1" -mindepth 1 -maxdepth 1 -fprintf "$1.names" './%P\\0'
-            "$3" -arHAX $4 --ignore-times --numeric-ids --no-relative --temp-dir=/proc/self/fd/6 --from0 --files-from="$1.names" "$1/" "$2/"
+            "$3" -arHAX $4 --ignore-times --numeric-ids --no-relative --temp-dir=/proc/self/fd/6 --from0 --files-from="$1.names" --info=progress2 --no-human-readable --outbuf=N "$1/" "$2/" >"$1.progress"
             sync -f "$2"
             """;
+
+    /** The number of bytes in a report of rsync, which begins with a carriage return. */
+    private static final Pattern PLACED = Pattern.compile("\\r *(\\d{1,18}) ");
+
+    private static final int TAIL_BYTES = 256;
 
     /** The work that writes the files. */
     public interface Producer {
@@ -48,6 +56,21 @@ public record FileRestore(Supplement supplement, Path work) {
         // With the dot, a FIFO that has taken the directory's place is an error and does not block.
         try (Stream<Path> entries = Files.list(directory.resolve("."))) {
             return entries.findAny().isEmpty();
+        }
+    }
+
+    /** Returns the amount that {@link #merge} has copied to its target so far. Thread-safe. */
+    public long placedBytes() {
+        Path reports = work.resolve("data.progress");
+        try (InputStream in = Files.newInputStream(reports)) {
+            in.skipNBytes(Math.max(0, Files.size(reports) - TAIL_BYTES));
+            return PLACED.matcher(new String(in.readNBytes(TAIL_BYTES), StandardCharsets.US_ASCII))
+                    .results()
+                    .mapToLong(report -> Long.parseLong(report.group(1)))
+                    .max()
+                    .orElse(0);
+        } catch (IOException _) {
+            return 0;
         }
     }
 

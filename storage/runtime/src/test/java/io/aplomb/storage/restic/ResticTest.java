@@ -142,7 +142,9 @@ class ResticTest {
 
         sh(
                 "mkdir -p home/outside live; chown 1234 home live; ln -s ../home/outside live/cache; ln -s ../home/outside/x live/program");
-        new FileRestore(supplement, work()).merge(guarded("live"), producer);
+        FileRestore merged = new FileRestore(supplement, work());
+        merged.merge(guarded("live"), producer);
+        assertThat(merged.placedBytes()).isPositive();
         assertThat(sh(DESCRIBE, "live")).isEqualTo(saved);
         assertThat(directory.resolve("home/outside")).isEmptyDirectory();
     }

@@ -103,10 +103,10 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         }
         Job job = context.job();
         long startedAtMs = System.currentTimeMillis();
-        long lastBytes = job.lastVerified().map(Backup::sizeBytes).orElse(0L);
+        long totalBytes = estimateBytes(job);
         task.step(
                 "storing " + job.settings().source().label(),
-                () -> context.restic().progress(lastBytes));
+                () -> context.restic().progress(totalBytes));
         List<String> definition = definition(job);
         Copy copy = store(context, job, Snapshot.baseTags(job, context.destination(), definition));
         Restic.Stored stored = copy.stored();
@@ -135,6 +135,14 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 ? result
                 : "%s; %d file(s) vanished while the directory was read"
                         .formatted(result, stored.vanishedFiles());
+    }
+
+    private long estimateBytes(Job job) throws IOException, InterruptedException {
+        long bytes =
+                job.settings().source() instanceof Source.Database
+                        ? RunContext.engine(local, job).estimateBytes()
+                        : 0;
+        return bytes > 0 ? bytes : job.lastVerified().map(Backup::sizeBytes).orElse(0L);
     }
 
     /** Returns the present {@link Job#definition} of a job's source. */

@@ -227,18 +227,26 @@ record Restoration(RunContext context) {
                         ? into.get()
                         : context.local().directory(context.job().settings().source());
         Supplement supplement = supplement(backup);
-        FileRestore.Producer producer =
-                directory -> {
-                    String result = extract(backup, supplement, directory);
-                    context.task().step("placing the files in " + target.path());
-                    return result;
-                };
         try (ScratchDirectory work = context.scratch()) {
             FileRestore restore = new FileRestore(supplement, work.path());
+            FileRestore.Producer producer =
+                    directory -> {
+                        String extracted = extract(backup, supplement, directory);
+                        long startMs = SystemClock.nowMs();
+                        context.task()
+                                .step(
+                                        "placing the files in " + target.path(),
+                                        () ->
+                                                Amounts.progress(
+                                                        restore.placedBytes(),
+                                                        backup.sizeBytes(),
+                                                        SystemClock.nowMs() - startMs));
+                        return extracted;
+                    };
             String result =
                     into.isPresent()
                             ? restore.fill(target, producer)
-                            : restore.merge(target, producer);
+                            : SpaceGuard.run(target.path(), () -> restore.merge(target, producer));
             return "%s, from the backup that began at %s"
                     .formatted(result, JobReport.time(backup.startedAtMs()));
         }
