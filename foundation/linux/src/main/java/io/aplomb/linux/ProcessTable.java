@@ -61,6 +61,35 @@ public final class ProcessTable {
                 .anyMatch(thread -> thread.state() == 'R' || thread.state() == 'D');
     }
 
+    /**
+     * Returns the bytes that a process and its children have written, including the children that
+     * it has reaped. It is 0 without the permission to trace them (proc_pid_io(5)).
+     */
+    public static long writtenBytes(int pid) {
+        try {
+            return pids().stream()
+                    .flatMap(other -> status(other).stream())
+                    .filter(process -> process.pid() == pid || process.parent() == pid)
+                    .mapToLong(process -> ownWrittenBytes(process.pid()))
+                    .sum();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    private static long ownWrittenBytes(int pid) {
+        String field = "wchar: ";
+        try {
+            return text(pid, "io")
+                    .lines()
+                    .filter(line -> line.startsWith(field))
+                    .mapToLong(line -> Long.parseLong(line.substring(field.length())))
+                    .sum();
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
     /** Returns the inode numbers of the sockets that a process has open; none if it has exited. */
     public static Set<Long> sockets(int pid) {
         Set<Long> inodes = new HashSet<>();

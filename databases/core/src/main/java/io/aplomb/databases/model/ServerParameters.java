@@ -26,8 +26,7 @@ public final class ServerParameters {
                             + "|data_directory|listen_addresses|port|ssl|hot_standby|fsync"
                             + "|full_page_writes|restart_after_crash|restore_command"
                             + "|default_transaction_read_only|max_slot_wal_keep_size"
-                            + "|wal_(log_hints|keep_size|retrieve_retry_interval)"
-                            + "|wal_(receiver|sender)_timeout");
+                            + "|wal_(log_hints|keep_size|retrieve_retry_interval)");
 
     /** The same for MariaDB and MySQL, and those that are fixed once there is data. */
     private static final Pattern RESERVED_IN_MYSQL =

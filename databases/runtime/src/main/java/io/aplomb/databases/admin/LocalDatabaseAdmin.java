@@ -2,6 +2,7 @@ package io.aplomb.databases.admin;
 
 import io.aplomb.api.admin.Outcome;
 import io.aplomb.api.admin.ReplicaSetSpec;
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.base.RefusedException;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.cli.CommandFailure;
@@ -15,6 +16,7 @@ import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.MemberProgress;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
@@ -44,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Path state)
         implements DatabaseAdmin, Progress {
-    /** The longest wait for a new primary. */
+    /** The longest wait for a new primary that makes no progress. */
     public static final Duration PROMOTION_LIMIT = Duration.ofMinutes(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalDatabaseAdmin.class);
@@ -336,24 +338,43 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
         boolean holds(ReplicaSet set) throws CommandFailure;
     }
 
-    /** Waits for a condition, and prints the progress of the nodes meanwhile. */
+    /**
+     * Waits for a condition, and prints the progress of the nodes meanwhile.
+     *
+     * @param limit the time for which no member may make progress
+     */
     public void await(SetStore store, Duration limit, Condition condition)
             throws CommandFailure, IOException, InterruptedException {
-        if (!await(
-                new Poll(limit, PAUSE_MS),
-                () -> condition.holds(store.set()),
-                () -> steps(store))) {
+        Poll poll = new Poll(limit, PAUSE_MS);
+        MemberProgress members = new MemberProgress();
+        Query<List<String>> report =
+                () -> {
+                    DatabaseStatus status =
+                            SetStatus.collect(store, peers)
+                                    .forPlatform(store.set().settings(), Map.of());
+                    poll.progress(Long.toString(members.observe(List.of(status))));
+                    return steps(status);
+                };
+        if (!await(poll, () -> condition.holds(store.set()), report)) {
             throw CommandFailure.because(
-                    "the work has not finished within %d s, and goes on"
+                    "the work has made no progress for %d s, and the nodes keep trying"
                             .formatted(limit.toSeconds()),
                     "  see: aplomb db explain " + store.set().name());
         }
     }
 
-    private List<String> steps(SetStore store) {
-        return SetStatus.collect(store, peers).members().stream()
-                .filter(each -> !each.progress().isEmpty())
-                .map(each -> each.node() + ": " + each.progress())
-                .toList();
+    private static List<String> steps(DatabaseStatus status) {
+        List<String> lines = new ArrayList<>();
+        for (DatabaseStatus.DatabaseMember member : status.members()) {
+            if (!member.progress().isEmpty()) {
+                lines.add(member.node() + ": " + member.progress());
+            } else if (member.state() == DatabaseStatus.MemberState.LAGGING
+                    && member.lagMs() >= 0) {
+                lines.add(
+                        "%s: catching up, %d s behind"
+                                .formatted(member.node(), member.lagMs() / 1000));
+            }
+        }
+        return lines;
     }
 }

@@ -209,7 +209,7 @@ public record SetStatus(
         return all;
     }
 
-    private DatabaseStatus forPlatform(Settings settings, Map<String, DatabaseLoad> loads) {
+    DatabaseStatus forPlatform(Settings settings, Map<String, DatabaseLoad> loads) {
         List<DatabaseMember> all =
                 members.stream()
                         .map(

@@ -79,7 +79,7 @@ final class Switchovers {
         List<String> warnings =
                 request.cut() ? check.warnings(request.drainMs(), true) : check.losses();
         warnings.forEach(each -> admin.progress("Warning: " + each));
-        admin.peers().prepareHandOver(set.primary(), set.name());
+        admin.peers().prepareHandOver(set.primary(), set.name(), admin::progress);
         if (!request.cut()) {
             // This comes last, because a checkpoint can take minutes.
             check.awaitTransactions(request.drainMs(), advice(set, request));

@@ -104,7 +104,7 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         ReplicaSet set = store.set();
         int from = rehearse(set, target);
-        admin.peers().prepareHandOver(set.primary(), set.name());
+        admin.peers().prepareHandOver(set.primary(), set.name(), admin::progress);
         if (!cut) {
             new SwitchoverCheck(admin.peers(), set)
                     .awaitTransactions(DatabaseAdmin.DRAIN.toMillis(), advice(set));

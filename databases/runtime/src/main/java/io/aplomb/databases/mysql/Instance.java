@@ -7,6 +7,7 @@ import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.databases.server.WriteProgress;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.security.Pem;
 import io.aplomb.host.time.Poll;
@@ -343,6 +344,7 @@ final class Instance {
     /** Waits for a server that is starting. Crash recovery may take any time. */
     Session await(Connector connector) throws IOException, InterruptedException {
         Poll poll = new Poll(LONG_LIMIT);
+        WriteProgress written = environment.processes().measure("starting or recovering");
         while (true) {
             try {
                 return connector.connect();
@@ -353,8 +355,7 @@ final class Instance {
                 if (!isRunning()) {
                     throw new IOException("the server has exited: " + lastError(), failed);
                 }
-                environment.progress(
-                        "starting or recovering for %d s".formatted(poll.elapsed().toSeconds()));
+                environment.progress(written.text());
                 poll.pauseOrFail("the server does not start");
             }
         }
@@ -380,13 +381,13 @@ final class Instance {
                                         .orElse(environment.processes().log().toString()));
     }
 
-    /** Shuts down a server on which no commit is waiting, and kills one that takes too long. */
+    /** Shuts down a server on which no commit is waiting, and kills one that is stuck. */
     void shutDown() throws IOException, InterruptedException {
         disconnect();
         Optional<ProcessStatus> found = find();
         found.ifPresent(process -> environment.processes().adopt(process.pid()));
         environment.processes().signal(ChildProcess.SIGTERM);
-        if (!environment.processes().awaitExit(SHUTDOWN_LIMIT)) {
+        if (!environment.processes().awaitShutdown(SHUTDOWN_LIMIT, environment::progress)) {
             kill();
         }
     }

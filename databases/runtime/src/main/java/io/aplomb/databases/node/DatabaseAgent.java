@@ -13,6 +13,7 @@ import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +69,7 @@ public final class DatabaseAgent implements ResourceAgent {
 
     @Override
     public ActionResult stop(AgentContext context) throws IOException, InterruptedException {
-        databases.stop(name(context));
+        databases.stop(name(context), Duration.ofMillis(context.call().timeoutMs()));
         return demote(context);
     }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,7 +188,7 @@ public final class Databases implements AutoCloseable {
     }
 
     /** Stops a member's server. Other sets are not delayed meanwhile. */
-    void stop(String name) throws IOException, InterruptedException {
+    void stop(String name, Duration timeout) throws IOException, InterruptedException {
         LocalMember member;
         synchronized (this) {
             boolean started = Files.deleteIfExists(marker(name));
@@ -198,7 +199,7 @@ public final class Databases implements AutoCloseable {
         }
         if (member != null) {
             try {
-                member.stop();
+                member.stop(timeout);
             } finally {
                 members.remove(name);
             }
@@ -236,6 +237,9 @@ public final class Databases implements AutoCloseable {
                         set -> new MemberClient.Losses(member(set).handOverCheck().losses()))
                 .onVoid(MemberClient.CHECK_CLONE, set -> member(set).checkClone())
                 .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
+                .on(
+                        MemberClient.POLL_PREPARE,
+                        request -> member(request.set()).pollPreparation(request.first()))
                 .onVoid(
                         MemberClient.CREATE,
                         request -> member(request.set()).createDatabase(request.database()))

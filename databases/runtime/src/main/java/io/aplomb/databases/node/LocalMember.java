@@ -59,7 +59,9 @@ final class LocalMember {
     /** Time that transactions get when a switchover is not an administrator's own command. */
     private static final long AUTOMATIC_DRAIN_MS = 5_000;
 
+    /** The time for which the handover before a stop may make no progress. */
     private static final Duration SWITCHOVER_LIMIT = Duration.ofSeconds(20);
+
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(10);
 
     private final ClusterNode node;
@@ -75,6 +77,7 @@ final class LocalMember {
     private final AccessCheck access = new AccessCheck();
     private volatile Health lastHealth = Health.ALIVE;
     private volatile @Nullable RoleEndpoint endpoint;
+    private volatile @Nullable HandOverPreparation preparation;
 
     /** The state for which the worker was last woken. Confined to the observer. */
     private @Nullable ReplicaSet known;
@@ -199,6 +202,21 @@ final class LocalMember {
 
     void prepareHandOver() throws IOException, InterruptedException {
         server.prepareHandOver();
+    }
+
+    /**
+     * See {@link HandOverPreparation#poll}. A caller's first request joins work that is running.
+     */
+    String pollPreparation(boolean first) throws IOException, InterruptedException {
+        HandOverPreparation current = preparation;
+        if (current == null || (first && current.isDone())) {
+            current =
+                    new HandOverPreparation(
+                            server::prepareHandOver,
+                            environment.processes().measure("writing a checkpoint")::text);
+            preparation = current;
+        }
+        return current.poll();
     }
 
     /** Implements {@link MemberClient#copyData}. */
@@ -398,8 +416,23 @@ final class LocalMember {
     /**
      * Stops the server. A primary first hands over, and a replica first asks the primary not to
      * wait for it. Without a lease, the server is killed at once.
+     *
+     * @param timeout that of the resource's action. A stop that exceeds it fails and can fence the
+     *     node, so the server is killed after three quarters of it, even if it is making progress
      */
-    void stop() throws IOException, InterruptedException {
+    void stop(Duration timeout) throws IOException, InterruptedException {
+        Loop killer =
+                new Loop("db-stop", server::kill, PROBE_INTERVAL::toMillis)
+                        .startingAfter(timeout.multipliedBy(3).dividedBy(4));
+        killer.start();
+        try {
+            stopServer();
+        } finally {
+            killer.stop();
+        }
+    }
+
+    private void stopServer() throws IOException, InterruptedException {
         boolean orderly = node.leaseLeftMs() > 0 && node.view().hasQuorum();
         if (orderly && isPrimary()) {
             handOver();
@@ -424,8 +457,10 @@ final class LocalMember {
 
     private void handOver() throws InterruptedException {
         tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
-        new Poll(SWITCHOVER_LIMIT)
-                .until(() -> !(store.set().phase() instanceof Phase.SwitchingOver));
+        Poll poll = new Poll(SWITCHOVER_LIMIT);
+        while (store.set().phase() instanceof Phase.SwitchingOver && poll.pause()) {
+            poll.progress(environment.progress());
+        }
     }
 
     /** Ends the threads, and leaves the server running. */

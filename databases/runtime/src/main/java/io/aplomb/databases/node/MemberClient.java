@@ -11,13 +11,17 @@ import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.time.Poll;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A client of the {@link Databases} of any machine. Thread-safe; its calls block. */
 public record MemberClient(Transport transport) {
@@ -30,6 +34,8 @@ public record MemberClient(Transport transport) {
     static final Operation<Bytes, Inspection> INSPECT =
             new Operation<>("databases.inspect", Bytes.class, Inspection.class);
     static final Operation<String, Empty> PREPARE = Operation.of("databases.prepare", String.class);
+    static final Operation<Prepare, String> POLL_PREPARE =
+            new Operation<>("databases.poll-prepare", Prepare.class, String.class);
     static final Operation<String, Transactions> TRANSACTIONS =
             new Operation<>("databases.transactions", String.class, Transactions.class);
     static final Operation<String, Losses> LOSSES =
@@ -71,6 +77,11 @@ public record MemberClient(Transport transport) {
             new Operation<>("databases.poll-upgrade", UpgradeTask.class, UpgradeTask.State.class);
     static final Operation<String, Boolean> CAN_ROLL_BACK =
             new Operation<>("databases.can-roll-back", String.class, Boolean.class);
+
+    /** The time for which the preparation of a switchover may make no progress. */
+    private static final Duration PREPARE_LIMIT = Duration.ofSeconds(100);
+
+    record Prepare(String set, boolean first) {}
 
     record Upgrade(String set, OtherVersion target) {}
 
@@ -143,8 +154,29 @@ public record MemberClient(Transport transport) {
     }
 
     /** Has the primary do the work that would otherwise prolong a switchover. */
-    public void prepareHandOver(String node, String set) throws IOException {
-        transport.run(node, PREPARE, set);
+    public void prepareHandOver(String node, String set, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        String text;
+        try {
+            text = transport.call(node, POLL_PREPARE, new Prepare(set, true));
+        } catch (CallFailedException failed) {
+            if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
+                throw failed;
+            }
+            transport.run(node, PREPARE, set); // release 1.0.0-rc1
+            return;
+        }
+        Poll poll = new Poll(PREPARE_LIMIT, 0);
+        String shown = "";
+        while (!text.isEmpty()) {
+            if (!text.equals(shown)) {
+                shown = text;
+                progress.accept(node + ": " + text);
+            }
+            poll.progress(text);
+            poll.pauseOrFail("the checkpoint on %s makes no progress".formatted(node));
+            text = transport.call(node, POLL_PREPARE, new Prepare(set, false));
+        }
     }
 
     /**

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -126,8 +127,6 @@ final class ConfigurationFiles {
         int keptMb = Math.min(settings.number(Option.MAX_RETAINED_LOG), 128);
         parameters.put("wal_keep_size", keptMb + "MB");
         parameters.put("wal_retrieve_retry_interval", "500ms");
-        parameters.put("wal_receiver_timeout", "10s");
-        parameters.put("wal_sender_timeout", "10s");
         return parameters;
     }
 
@@ -255,11 +254,13 @@ final class ConfigurationFiles {
     /** Sets and resets the parameters that the set's settings name. */
     void setAdministratorParameters() throws IOException, InterruptedException {
         Map<String, String> all = environment.settings().parameters();
-        if (!all.isEmpty()) {
-            Map<String, String> values = new TreeMap<>(all);
-            values.values().removeIf(String::isEmpty);
-            replace(all.keySet(), values);
-        }
+        Map<String, String> values = new TreeMap<>(all);
+        values.values().removeIf(String::isEmpty);
+        values.putIfAbsent("wal_receiver_timeout", "10s");
+        values.putIfAbsent("wal_sender_timeout", "10s");
+        Set<String> names = new HashSet<>(all.keySet());
+        names.addAll(values.keySet());
+        replace(names, values);
     }
 
     private void replace(Set<String> names, Map<String, String> parameters)

@@ -3,6 +3,7 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.databases.server.WriteProgress;
 import io.aplomb.databases.session.SessionSql;
 import io.aplomb.host.time.Poll;
 import io.aplomb.linux.ChildProcess;
@@ -39,13 +40,13 @@ final class Instance implements AutoCloseable {
     private static final int SIGINT = 2;
     private static final Path SYSTEM_SOCKETS = Path.of("/var/run/postgresql");
 
-    /** Time after which a fast shutdown is ended by SIGKILL. */
+    /** Time without progress after which a fast shutdown is ended by SIGKILL. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(60);
 
-    /** Time in which other clients of the log can read its end during a shutdown. */
-    private static final Duration CONSUMER_LIMIT = Duration.ofSeconds(1);
-
-    /** The start of such a client's process title, in which the cluster's name is optional. */
+    /**
+     * The start of the process title of another client's WAL sender. The cluster's name is
+     * optional.
+     */
     private static final Pattern FOREIGN_SENDER =
             Pattern.compile("postgres: (.*?: )?walsender (?!%s )".formatted(Session.REPLICATION));
 
@@ -251,6 +252,7 @@ final class Instance implements AutoCloseable {
     /** Waits until a user can connect, which takes as long as the server's recovery. */
     void awaitConnection(String user) throws IOException, InterruptedException {
         Poll poll = new Poll(LONG_LIMIT);
+        WriteProgress written = processes.measure("starting or recovering");
         while (true) {
             try {
                 connect(user, Session.TIMEOUT).close();
@@ -262,8 +264,7 @@ final class Instance implements AutoCloseable {
                 if (isPermanent(refused) && poll.elapsed().compareTo(Session.TIMEOUT) > 0) {
                     throw refused;
                 }
-                environment.progress(
-                        "starting or recovering for %d s".formatted(poll.elapsed().toSeconds()));
+                environment.progress(written.text());
                 poll.pauseOrFail("the server has not started");
             }
         }
@@ -325,12 +326,15 @@ final class Instance implements AutoCloseable {
         close();
         if (isRunning()) {
             processes.signal(SIGINT);
-            // A sender whose client does not read blocks on its last message, until a second
-            // signal.
-            Poll poll = new Poll(SHUTDOWN_LIMIT);
-            while (!processes.awaitExit(CONSUMER_LIMIT) && poll.pause()) {
-                endForeignSenders();
-            }
+            // Other clients have a second to read the end of the log. A sender whose client does
+            // not read blocks on its last message, until a second signal.
+            boolean _ =
+                    processes.awaitShutdown(
+                            SHUTDOWN_LIMIT,
+                            text -> {
+                                environment.progress(text);
+                                endForeignSenders();
+                            });
         }
         kill();
     }

@@ -43,6 +43,7 @@ public final class ServerProcesses {
     private static final String SET_VARIABLE = "APLOMB_DATABASE";
     private static final String MARK_VARIABLE = "APLOMB_DATABASE_MARK";
     private static final long POLL_MS = 2;
+    private static final Duration SHUTDOWN_INTERVAL = Duration.ofSeconds(1);
     private static final long MAX_LOG_BYTES = 10 << 20;
     private static final int LOG_TAIL_BYTES = 4096;
 
@@ -167,6 +168,39 @@ public final class ServerProcesses {
     /** Waits for the main process to exit, and returns false on timeout. */
     public boolean awaitExit(Duration limit) throws InterruptedException {
         return new Poll(limit, POLL_MS).until(() -> !isRunning());
+    }
+
+    /** Begins to measure some work of the server. */
+    public WriteProgress measure(String work) {
+        return new WriteProgress(
+                work, () -> pid().stream().mapToLong(ProcessTable::writtenBytes).sum());
+    }
+
+    /**
+     * Waits for the end of a shutdown, and returns false if it is stuck.
+     *
+     * @param limit the time for which the server may write next to nothing
+     * @param progress is called once a second
+     */
+    public boolean awaitShutdown(Duration limit, ShutdownListener progress)
+            throws IOException, InterruptedException {
+        WriteProgress written = measure("shutting down");
+        Poll poll = new Poll(limit, 0);
+        while (!awaitExit(SHUTDOWN_INTERVAL)) {
+            String text = written.text();
+            progress.accept(text);
+            poll.progress(text);
+            if (!poll.pause()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The receiver of the progress of a shutdown. */
+    public interface ShutdownListener {
+        /** Takes a description. */
+        void accept(String text) throws IOException;
     }
 
     /**

@@ -101,7 +101,7 @@ record Follower(Instance instance, Step.Follow upstream) {
                                         "replication does not begin; see "
                                                 + instance.environment().processes().log()));
             }
-            instance.environment().progress("copying the data of " + upstream.primary());
+            instance.environment().progress(info.progress());
             poll.pauseOrFail("the copy has not ended");
             info = new Poll(ATTACH_LIMIT).repeat(instance::info);
         }

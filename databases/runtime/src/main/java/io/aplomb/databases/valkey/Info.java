@@ -1,5 +1,6 @@
 package io.aplomb.databases.valkey;
 
+import io.aplomb.base.text.Amounts;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,19 @@ record Info(Map<String, String> fields) {
 
     boolean isCopying() {
         return has("master_sync_in_progress", "1") || isLoading();
+    }
+
+    /** Describes the loading or the copying of the data. */
+    String progress() {
+        if (isLoading()) {
+            return "loading the data: %s of %s"
+                    .formatted(
+                            Amounts.size(number("loading_loaded_bytes")),
+                            Amounts.size(number("loading_total_bytes")));
+        }
+        return isRewriting()
+                ? "saving the data"
+                : "copying the data: " + Amounts.size(number("master_sync_read_bytes"));
     }
 
     /** Returns whether the append-only file is being replaced, as it is after a full copy. */

@@ -118,22 +118,28 @@ final class Instance {
             launch();
         }
         Poll poll = new Poll(SystemPrograms.LONG_LIMIT);
-        while (!isReady(poll.elapsed())) {
+        Poll silence = new Poll(STOP_LIMIT, 0);
+        while (!isReady(silence)) {
             if (!isRunning()) {
                 throw new IOException(
                         "the server does not start; see " + environment.processes().log());
             }
-            environment.progress("loading the data");
+
             poll.pauseOrFail("the server has not loaded its data");
         }
         configure();
     }
 
-    private boolean isReady(Duration elapsed) throws IOException {
+    private boolean isReady(Poll silence) throws IOException, InterruptedException {
         try {
-            return !info().isLoading();
+            Info info = info();
+            if (info.isLoading()) {
+                environment.progress(info.progress());
+                silence.progress(info.progress());
+            }
+            return !info.isLoading();
         } catch (IOException failed) {
-            if (elapsed.compareTo(STOP_LIMIT) > 0) {
+            if (!silence.pause()) {
                 throw failed;
             }
             return false;
@@ -257,7 +263,7 @@ final class Instance {
     void stop() throws IOException, InterruptedException {
         if (isRunning()) {
             environment.processes().signal(ChildProcess.SIGTERM);
-            if (!environment.processes().awaitExit(STOP_LIMIT)) {
+            if (!environment.processes().awaitShutdown(STOP_LIMIT, environment::progress)) {
                 kill();
             }
         }

@@ -13,6 +13,7 @@ import io.aplomb.databases.model.ParameterDifferences;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.ServerParameters;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
@@ -29,6 +30,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -143,6 +145,26 @@ final class PostgresqlSettingsTest {
         } finally {
             primary().query("ALTER ROLE ALL RESET ALL; ALTER DATABASE postgres RESET ALL");
         }
+    }
+
+    @Test
+    void walSenderTimeout_canBeSet_andReturnsToTenSeconds() throws Exception {
+        assertThat(ServerParameters.problem(Engine.POSTGRESQL, "wal_sender_timeout", "2min", false))
+                .isEmpty();
+        Settings original = set.settings();
+        Map<String, String> parameters = new HashMap<>(original.parameters());
+        parameters.put("wal_sender_timeout", "2min");
+        awaitSenderTimeout(original.withParameters(parameters), "2min");
+        awaitSenderTimeout(original, "10s");
+    }
+
+    private void awaitSenderTimeout(Settings settings, String expected) throws Exception {
+        set = set.with(settings);
+        primary().instance().install(false);
+        Polling.await(
+                "the timeout " + expected,
+                () -> primary().query("SHOW wal_sender_timeout").equals(expected),
+                () -> "");
     }
 
     @Test

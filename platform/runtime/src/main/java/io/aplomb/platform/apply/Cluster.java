@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * The services of a cluster, as one of its machines offers them. Each method blocks, and throws an
@@ -77,11 +78,24 @@ public interface Cluster {
     /** Waits for a condition, and returns its last problem if the time runs out. */
     default Optional<String> poll(Duration limit, Condition condition)
             throws IOException, InterruptedException {
+        return poll(limit, () -> 0, condition);
+    }
+
+    /**
+     * Like {@link #poll(Duration, Condition)}. The limit counts anew whenever the progress changes.
+     */
+    default Optional<String> poll(Duration limit, LongSupplier progress, Condition condition)
+            throws IOException, InterruptedException {
+        long known = progress.getAsLong();
         long endMs = nowMs() + limit.toMillis();
         Optional<String> problem = condition.problem();
         while (problem.isPresent() && nowMs() < endMs) {
             pause();
             problem = condition.problem();
+            if (progress.getAsLong() != known) {
+                known = progress.getAsLong();
+                endMs = nowMs() + limit.toMillis();
+            }
         }
         return problem;
     }

@@ -41,7 +41,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
 
     private static final Duration SHUTDOWN_LIMIT = Duration.ofMinutes(10);
 
-    /** The time for the database and the files to catch up. */
+    /** The time for which the database and the files may make no progress in catching up. */
     private static final Duration RETURN_LIMIT = Duration.ofHours(1);
 
     /** A report from before a reboot counts until the machine has replaced it. */
@@ -265,10 +265,15 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
     /** Waits for a condition or for another state. The cluster may fail to answer meanwhile. */
     private Optional<String> poll(Duration limit, Maintenance state, Cluster.Condition condition)
             throws IOException, InterruptedException {
+        CatchUpProgress catchUp = new CatchUpProgress();
         return cluster.poll(
                 limit,
+                catchUp::position,
                 () -> {
                     try {
+                        if (state.stage() == Stage.RETURNING) {
+                            catchUp.observe(cluster.snapshot());
+                        }
                         return isCurrent(state) ? condition.problem() : Optional.empty();
                     } catch (IOException silent) {
                         return Optional.of(String.valueOf(silent.getMessage()));

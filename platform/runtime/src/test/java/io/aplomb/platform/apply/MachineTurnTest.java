@@ -8,6 +8,7 @@ import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.maintenance.MaintenanceCodec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +110,20 @@ class MachineTurnTest {
             cluster.killedAfter =
                     cluster.log.size() > cluster.killedAfter ? -1 : cluster.killedAfter;
         }
+    }
+
+    @Test
+    void wait_withProgress_endsOneLimitAfterTheLastAdvance() throws Exception {
+        long lastAdvanceMs = cluster.nowMs() + 300_000;
+
+        assertThat(
+                        cluster.poll(
+                                Duration.ofMinutes(1),
+                                () -> Math.min(cluster.nowMs(), lastAdvanceMs),
+                                () -> Optional.of("behind")))
+                .contains("behind");
+
+        assertThat(cluster.nowMs() - lastAdvanceMs).isBetween(60_000L, 70_000L);
     }
 
     @Test
