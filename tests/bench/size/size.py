@@ -1,0 +1,366 @@
+"""The rows of tests/bench/size/run, in the directory of its lab: size.py LAUNCHER LOG SCALE ENGINE [ROW...]."""
+import contextlib
+import functools
+import json
+import os
+import re
+import shlex
+import statistics
+import subprocess
+import sys
+import threading
+import time
+from pathlib import Path
+
+APLOMB, LOG, SCALE, ENGINE = sys.argv[1], open(sys.argv[2], "a", buffering=1), float(sys.argv[3]), sys.argv[4]
+TABLE_ROWS, SHARED_FILES, RELEASE_FILES = (round(each * SCALE) for each in (9_500_000, 100_000, 30_000))
+LIMIT_S = 200 + round(7200 * SCALE)
+DATA, COPY, SHARED = "/srv/database/data", "/srv/copy", "/srv/documents/web"
+LOAD = "/usr/bin/python3 load.py"
+MARIADB_BACKUP = f"mariadb-backup --backup --user=mysql --datadir={DATA} --socket=$(ss -xlH | grep -om1 '/[^ ]*\\(mysql\\|database\\)[^ ]*sock')"
+MARIADB_PREPARE = "mariadb-backup --prepare --target-dir=data"
+TOOLS = {
+    "postgresql": dict(
+        account="postgres",
+        backup="pg_basebackup -D - -Ft -X fetch -c fast --no-manifest",
+        restore="mkdir -m700 data; tar -xf base -C data; /usr/lib/postgresql/$(cat data/PG_VERSION)/bin/postgres --single -D data postgres",
+        clone="pg_basebackup -D data -c fast --no-manifest"),
+    "mariadb": dict(
+        account="mysql",
+        backup=MARIADB_BACKUP + " --stream=xbstream",
+        restore="mkdir data; mbstream -x -C data <base; " + MARIADB_PREPARE,
+        clone=f"{MARIADB_BACKUP} --target-dir=data; {MARIADB_PREPARE}"),
+}[ENGINE]
+commits = []  # (identifier, time)
+
+
+class Failure(Exception):
+    pass
+
+
+def require(condition, problem):
+    if not condition:
+        raise Failure(problem)
+
+
+def lab(*arguments):
+    require(subprocess.run([APLOMB, "lab", *arguments], stdout=LOG, stderr=LOG, timeout=LIMIT_S).returncode == 0, f"lab {arguments}")
+
+
+def start(machine, script):
+    command = [APLOMB, "lab", "exec", machine, "env", "-C", os.getcwd(), "bash", "-eo", "pipefail", "-c", script]
+    return subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+
+class Run:
+    """A script that has succeeded on a machine, with the time of each line. The time to enter the machine does not count."""
+
+    def __init__(self, script, machine="node1"):
+        print(time.strftime("%T"), f"{machine}# {script}", file=LOG)
+        self.lines = []
+        with start(machine, f"echo; timeout {LIMIT_S} bash -eo pipefail -c {shlex.quote(script)}; echo") as process:
+            process.stdout.readline()
+            begin = time.time()
+            for line in process.stdout:
+                self.lines.append((time.time() - begin, line))
+                print(f"{self.lines[-1][0]:8.1f} {line}", end="", file=LOG)
+        self.text = "".join(line for _, line in self.lines).strip()
+        require(process.returncode == 0, f"{script}: {self.text[-500:]}")
+        self.seconds = self.lines[-1][0]
+
+
+def longest_gap(times):
+    return max(later - earlier for earlier, later in zip(times, times[1:]))
+
+
+def daemon_memory():
+    """Returns the anonymous resident MB of this lab's daemons, by process."""
+    found = {}
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError, TypeError):
+            if b"daemon" in (process / "cmdline").read_bytes().split(b"\0") and os.getcwd() in (process / "mountinfo").read_text():
+                found[process] = int(re.search(r"RssAnon:\s+(\d+)", (process / "status").read_text())[1]) * 1024 / 1e6
+    return found
+
+
+def measure(name, command):
+    """Runs a command of Aplomb, and prints its time, its longest silence, its memory and the largest growth of a daemon."""
+    os.sync()
+    samples, done = [daemon_memory()], threading.Event()
+    require(samples[0], "no daemon was found")
+
+    def sample():
+        while not done.wait(1):
+            samples.append(daemon_memory())
+
+    threading.Thread(target=sample).start()
+    try:
+        run = Run(f"/usr/bin/time -o memory -f %M aplomb {command}")
+    finally:
+        done.set()
+    growth = max(each.get(process, 0) - before for each in samples for process, before in samples[0].items())
+    silence = longest_gap([0] + [at for at, _ in run.lines])
+    print(f"{name}: {run.seconds:.1f} s; silent for {silence:.0f} s; command {int(Path('memory').read_text()) * 1024 / 1e6:.0f} MB;"
+          f" daemon +{growth:.0f} MB, largest {max(max(each.values()) for each in samples):.0f} MB")
+    return run
+
+
+def wait_for(description, condition, pause_s):
+    deadline = time.monotonic() + LIMIT_S
+    while not (result := condition()):
+        require(time.monotonic() < deadline, "no " + description)
+        time.sleep(pause_s)
+    return result
+
+
+def roles():
+    """Waits until the replica can take over and is up to date, and returns the primary and the replica."""
+    def settled():
+        status = json.loads(Run("aplomb db status database --json | tr -d ' \\n'; echo").text)
+        replica = next(each for each in status["members"] if each["node"] != status["primary"])
+        ready = status["protectedByReplica"] and replica["state"].lower() == "streaming" and 0 <= replica["lagMs"] < 2000
+        return ready and (status["primary"], replica["node"])
+
+    return wait_for("replica", settled, 2)
+
+
+def sql(statement):
+    return Run(f"{LOAD} sql {shlex.quote(statement)}").text
+
+
+def require_commits():
+    Run(f"{LOAD} sql 'SELECT id FROM ledger' >ledger")
+    lost = {key for key, _ in commits} - set(Path("ledger").read_text().split())
+    require(not lost, f"{len(lost)} acknowledged writes are lost")
+
+
+def await_commit():
+    now = time.time()
+    wait_for("commit", lambda: commits and commits[-1][1] > now, 0.05)
+
+
+@contextlib.contextmanager
+def steady_writes():
+    Path("writing").touch()
+    writer = start("node1", f"{LOAD} write {TABLE_ROWS}")
+
+    def collect():
+        for key, at in map(str.split, writer.stdout):
+            commits.append((key, float(at)))
+
+    threading.Thread(target=collect, daemon=True).start()
+    try:
+        await_commit()
+        yield
+    finally:
+        Path("writing").unlink()
+        writer.wait(LIMIT_S)
+    require_commits()
+
+
+@functools.cache
+def create_tables():
+    Run("aplomb app run web -- printenv DATABASE_URL >database.url")
+    for name in "bulk", "ledger", "small":
+        sql(f"CREATE TABLE {name} (id bigint PRIMARY KEY, body text)")
+    sql("INSERT INTO small VALUES (1, 'original')")
+
+
+@functools.cache
+def fill_database():
+    """The log of the initial load is not archived, which saves time and space."""
+    create_tables()
+    Run("aplomb backup set database every=off archive-every=off")
+    seconds = Run(f"{LOAD} fill {TABLE_ROWS}").seconds
+    size = Run(f"du -sB1000000 {DATA}/{'base' if ENGINE == 'postgresql' else 'portal'} | cut -f1", roles()[0]).text
+    Run("aplomb backup set database archive-every=1m")
+    print(f"database: {size} MB, written in {seconds:.0f} s")
+
+
+@functools.cache
+def fill_volume():
+    print(f"shared files: {SHARED_FILES}, written in {Run(f'{LOAD} create {SHARED}/bulk {SHARED_FILES} 8').seconds:.0f} s")
+
+
+def require_files(directory, machine):
+    count = Run(f"find {directory}/bulk -type f -size 10000c | wc -l", machine).text
+    require(int(count) == SHARED_FILES, f"{machine} has {count} complete files")
+
+
+def release():
+    def received():
+        return int(Run("awk '/eth0/ { print $2 }' /proc/net/dev", "node2").text) / 1e6
+
+    Run(f"{LOAD} create web/bulk {RELEASE_FILES} 1")
+    for name, version in (f"apply of {RELEASE_FILES} new files", "second"), ("apply of one changed file", "third"):
+        Path("web/version").write_text(version + "\n")
+        before = received()
+        measure(name, "apply")
+        print(f"  node2 has received {received() - before:.1f} MB")
+        require(Run("curl -fsS http://192.0.2.100/version", "client").text == version, "the release is not served")
+
+
+def file_rates(name, directory, reader):
+    created = float(Run(f"{LOAD} create {directory} 500 1").text)
+    read = float(Run(f"{LOAD} read {directory} 500", reader).text)
+    written = float(Run(f"{LOAD} append {directory}/large; rm -r {directory}").text)
+    print(f"{name}: {created:.0f} files created and {read:.0f} read per second; {written:.1f} MB/s in writes of 8 kB")
+
+
+def file_speed():
+    file_rates("local disk", "/srv/speed", "node1")
+    file_rates("shared files", SHARED + "/speed", "node2")
+    Run("gluster volume set files performance.write-behind on; sleep 3")
+    try:
+        file_rates("with Gluster's write-behind", SHARED + "/default", "node2")
+    finally:
+        Run("gluster volume set files performance.write-behind off; sleep 3")
+
+
+@functools.cache
+def back_up_files():
+    fill_volume()
+    measure("backup of the files, with its trial", "backup run files")
+
+
+def file_backup():
+    back_up_files()
+    measure("backup of the unchanged files", "backup run files")
+    Run(f"rm -r {SHARED}/bulk/0")
+    measure("restore of one directory", f"backup restore files --path {SHARED}/bulk/0 --confirm volume:files")
+    Run(f"{LOAD} read {SHARED}/bulk 100")
+
+
+def outage(way):
+    """Returns the longest time between two commits while the primary moves."""
+    primary, replica = roles()
+    await_commit()
+    first = len(commits) - 1
+    if way == "switchover":
+        Run(f"aplomb db switchover database --to {replica}")
+    else:
+        Run("pid=$(find /run -name aplomb-database-database.pid | xargs head -n1); kill -9 $pid $(pgrep -P $pid)", primary)
+    await_commit()
+    require(roles()[0] == replica, "the primary has not moved")
+    await_commit()
+    return longest_gap([at for _, at in commits[first:]])
+
+
+def failover():
+    def outages():
+        with steady_writes():
+            return {way: [outage(way) for _ in range(3)] for way in ("failover", "switchover")}
+
+    def describe(seconds):
+        return f"{statistics.median(seconds):.2f} s ({', '.join(f'{each:.2f}' for each in seconds)})"
+
+    create_tables()
+    empty = outages()
+    fill_database()
+    for way, full in outages().items():
+        print(f"{way}: {describe(full)}; with an empty database {describe(empty[way])}")
+
+
+def own_tool(script):
+    """Returns the seconds of a script of the database's account on the primary, until its result is on the disk."""
+    primary = roles()[0]
+    Run(f"install -d -o {TOOLS['account']} {COPY}; sync", primary)
+    return Run(f"cd {COPY}; runuser -u {TOOLS['account']} -- bash -eo pipefail -c {shlex.quote(script)} 2>&1 | tail -n5; sync -f .", primary).seconds
+
+
+def remove_copies():
+    for machine in "node1", "node2":
+        Run(f"rm -rf {COPY}", machine)
+
+
+def compare(seconds, name, other_s):
+    print(f"  {seconds:.1f} s are {seconds / other_s:.2f} times {name} ({other_s:.1f} s)")
+
+
+@functools.cache
+def back_up_database():
+    fill_database()
+    with steady_writes():
+        return measure("backup, with its trial", "backup run database")
+
+
+def backup():
+    run = back_up_database()
+    storing = [index for index, (_, line) in enumerate(run.lines) if "storing" in line]
+    require(storing, "the backup has shown no progress")
+    stored_s = run.lines[storing[-1] + 1][0]
+    restic = "RESTIC_PASSWORD=benchmark restic --no-cache --quiet --repo=repository"
+    with steady_writes():
+        own_tool(restic + " init")
+        compare(stored_s, "the engine's tool piped to restic", own_tool(f"{TOOLS['backup']} | {restic} backup --stdin"))
+        remove_copies()
+        compare(stored_s, "the engine's tool", own_tool(TOOLS["backup"] + " >base"))
+        tool_s = own_tool(TOOLS["restore"])
+        remove_copies()
+        name = re.search(r"backup (\w+) is verified", run.text)[1]
+        compare(measure("restore", f"backup restore database {name} --into node1:{COPY}").seconds, "the engine's tool", tool_s)
+        remove_copies()
+
+
+def table():
+    back_up_database()
+    with steady_writes():
+        before = time.strftime("%FT%TZ", time.gmtime())
+        time.sleep(1)
+        sql("DELETE FROM small")
+        measure("restore of one table", f"backup restore database --table portal.small --time {before} --confirm db:database")
+    require(sql("SELECT body FROM small") == "original", "the table is not restored")
+
+
+def clone():
+    fill_database()
+    with steady_writes():
+        tool_s = own_tool(TOOLS["clone"])
+        remove_copies()
+        replica = roles()[1]
+        compare(measure("clone", f"db clone database {replica} --confirm {replica}:{DATA}").seconds, "the engine's tool", tool_s)
+
+
+def reinstall(*machines):
+    for action in "kill", "wipe", "start":
+        for machine in machines:
+            lab(action, machine)
+
+
+def replace():
+    fill_volume()
+    fill_database()
+    Run("aplomb db switchover database --to node1")
+    with steady_writes():
+        reinstall("node2")
+        wait_for("loss of node2", lambda: "offline" in Run("aplomb db status").text, 1)
+        measure("machine replace", "machine replace node2")
+    require_files("/srv/files/brick/web", "node2")
+
+
+def rebuild():
+    back_up_files()
+    back_up_database()
+    Run("aplomb backup export-key >lab.key")
+    reinstall("node1", "node2", "node3")
+    measure("rebuild", "rebuild --key lab.key --confirm rebuild")
+    require(int(sql("SELECT count(*) FROM bulk")) == TABLE_ROWS, "rows are missing")
+    require_files(SHARED, "node1")
+
+
+def main():
+    print(f"{ENGINE} at scale {SCALE:g}")
+    failed = False
+    for row in release, file_speed, file_backup, failover, backup, table, clone, replace, rebuild:
+        name = row.__name__.replace("_", "-")
+        if name in (sys.argv[5:] or [name]):
+            try:
+                row()
+            except Failure as failure:
+                print(f"FAILED: {name}: {failure}")
+                failed = True
+    sys.exit(failed)
+
+
+if __name__ == "__main__":
+    main()
