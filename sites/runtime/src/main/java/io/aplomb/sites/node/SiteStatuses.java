@@ -1,8 +1,8 @@
 package io.aplomb.sites.node;
 
+import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.api.platform.SiteStatus.SiteStep;
-import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.base.text.PartNames;
 import io.aplomb.sites.model.Arbitration;
 import io.aplomb.sites.model.Divergence;
