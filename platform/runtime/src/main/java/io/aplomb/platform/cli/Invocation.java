@@ -149,6 +149,12 @@ public record Invocation(
         return READING_THE_FILE.contains(command());
     }
 
+    /** Returns whether the command is {@code machine upgrade}, which only uses {@code ssh}. */
+    boolean isUpgrade() {
+        return command().equals("machine")
+                && operands().stream().limit(1).map(tokens::get).anyMatch("upgrade"::equals);
+    }
+
     /** Returns the platform file, which need not exist. */
     public String file() {
         return fileOption.or(this::fileOperand).orElse(PlatformSpec.DEFAULT_FILE);

@@ -10,6 +10,7 @@ import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.remote.Installation;
 import io.aplomb.platform.remote.RemoteMachine;
 import io.aplomb.platform.remote.RemoteSite;
+import io.aplomb.platform.remote.RollingUpgrade;
 import io.aplomb.platform.remote.Ssh;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,6 +39,10 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         }
         // A mistake must be reported before anything is installed.
         Arguments command = PlatformSpec.parse(invocation);
+        if (invocation.isUpgrade()) {
+            upgrade(command, Source.describe(invocation.file()));
+            return 0;
+        }
         Source source = Source.read(invocation.file());
         PlatformFile file = source.contents();
         PlatformCommands.warn(source, err);
@@ -95,6 +100,42 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         return 0;
     }
 
+    private void upgrade(Arguments command, PlatformFile file)
+            throws IOException, InterruptedException {
+        List<Ssh> machines = new ArrayList<>();
+        for (Platform site : file.sites()) {
+            for (String name : site.machines().keySet()) {
+                Ssh ssh = Ssh.to(name, site.address(name), environment);
+                machines.add(RemoteMachine.examine(ssh, List.of()).ssh());
+            }
+        }
+        RollingUpgrade upgrade = RollingUpgrade.ofThisComputer();
+        String version = upgrade.version();
+        List<RollingUpgrade.Turn> turns = upgrade.plan(machines);
+        if (turns.isEmpty()) {
+            out.printf("No changes: all machines have this computer's %s.%n", version);
+            return;
+        }
+        out.printf(
+                "Plan: install this computer's %s, and restart the daemon, in turn on:%n", version);
+        turns.forEach(turn -> out.println("  " + turn.description()));
+        requireConsent(command);
+        upgrade.run(
+                turns,
+                command.list(PlatformSpec.CONFIRM).contains(RollingUpgrade.PROBLEMS),
+                out::println);
+        out.printf(
+                "All machines have %s. To bring the platform up to date: aplomb apply%n", version);
+    }
+
+    private static void requireConsent(Arguments command) throws IOException {
+        if (!PlatformCommands.isConfirmed(
+                command.list(PlatformSpec.CONFIRM), INSTALL, "These change the machines.")) {
+            throw new IOException(
+                    "nothing was installed\n  to accept that, add: --confirm " + INSTALL);
+        }
+    }
+
     private RemoteSite examine(Desired desired) throws IOException, InterruptedException {
         Platform platform = desired.platform();
         out.printf("Examining %s with ssh.%n", String.join(", ", platform.machines().keySet()));
@@ -129,12 +170,8 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         for (Installation each : site.installations()) {
             each.check();
         }
-        List<String> confirmed = command.list(PlatformSpec.CONFIRM);
-        if (printInstallations(site)
-                && !PlatformCommands.isConfirmed(
-                        confirmed, INSTALL, "These change the machines.")) {
-            throw new IOException(
-                    "nothing was installed\n  to accept that, add: --confirm " + INSTALL);
+        if (printInstallations(site)) {
+            requireConsent(command);
         }
         site.closeNewMachines();
         List<String> created = new ArrayList<>();

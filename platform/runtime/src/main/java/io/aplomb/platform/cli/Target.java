@@ -39,6 +39,12 @@ public enum Target {
             throws IOException {
         if (invocation.asksForHelp() || lacksSubcommand(invocation)) {
             return HERE;
+        } else if (invocation.isUpgrade()) {
+            if (invocation.lab().isPresent()) {
+                throw new IOException(
+                        "a lab runs this computer's Aplomb, so it has nothing to upgrade; remove --lab");
+            }
+            return SSH;
         } else if (invocation.lab().isPresent()) {
             if (ConsoleTunnel.isNeeded(invocation)) {
                 throw new IOException(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public record Installation(RemoteMachine machine) {
     /** The files of Aplomb, below the prefix of an installation. */
-    private static final List<String> FILES =
+    static final List<String> FILES =
             List.of(
                     "lib/aplomb",
                     "lib/systemd/system/aplomb.service",
@@ -88,7 +88,8 @@ public record Installation(RemoteMachine machine) {
         if (needsDaemon()) {
             progress.accept("[install] " + daemonStep());
             if (!machine.has(RemoteMachine.APLOMB)) {
-                copyAplomb();
+                send(prefix(), machine.ssh(), Ssh.script(UNPACK, List.of()));
+                shell(LINK, List.of(), Ssh.Input.NONE);
             }
             shell(START, List.of(), Ssh.Input.NONE);
         }
@@ -144,21 +145,21 @@ public record Installation(RemoteMachine machine) {
         return command;
     }
 
-    private void copyAplomb() throws IOException, InterruptedException {
-
+    /** Runs a command on a machine, with the archive of an installation as its input. */
+    static void send(Path prefix, Ssh ssh, List<String> command)
+            throws IOException, InterruptedException {
         Process tar =
-                new ProcessBuilder(packCommand(prefix()))
+                new ProcessBuilder(packCommand(prefix))
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         try {
-            shell(UNPACK, List.of(), out -> tar.getInputStream().transferTo(out));
+            ssh.output(command, out -> tar.getInputStream().transferTo(out));
             if (tar.waitFor() != 0) {
-                throw new IOException("cannot read all of Aplomb's files in " + prefix());
+                throw new IOException("cannot read all of Aplomb's files in " + prefix);
             }
         } finally {
             tar.destroy();
         }
-        shell(LINK, List.of(), Ssh.Input.NONE);
     }
 
     private String shell(String line, List<String> arguments, Ssh.Input input)
@@ -167,7 +168,7 @@ public record Installation(RemoteMachine machine) {
     }
 
     /** Returns the installation that runs this command, or the one that its sources have built. */
-    private static Path prefix() throws IOException {
+    static Path prefix() throws IOException {
         Path launcher = Path.of(System.getProperty("aplomb.program", "aplomb")).toAbsolutePath();
         Path home = Objects.requireNonNull(launcher.getParent());
         return Stream.of("../..", "packaging/target/tree")

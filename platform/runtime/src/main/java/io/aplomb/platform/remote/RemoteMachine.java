@@ -5,6 +5,7 @@ import io.aplomb.host.process.TestedVersions;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -118,7 +119,12 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     }
 
     private String value(String key) {
-        return facts.stream()
+        return value(facts, key);
+    }
+
+    /** Returns the rest of a line that begins with a key, or an empty text. */
+    static String value(Collection<String> lines, String key) {
+        return lines.stream()
                 .filter(line -> line.startsWith(key))
                 .map(line -> line.substring(key.length()))
                 .findFirst()

@@ -240,6 +240,16 @@ class SshTargetTest {
     }
 
     @Test
+    void upgrade_withAnUnreachableMachine_changesNone() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\n" + MEMBER + RUNNING);
+
+        assertThat(run("machine", "upgrade", "--file=" + file, "--confirm=install")).isOne();
+
+        assertThat(printed()).contains("no route to 192.0.2.12");
+        assertThat(directory.resolve("calls")).doesNotExist();
+    }
+
+    @Test
     void replaceAndMaintain_runOnAMember_withTheirOperands() throws IOException {
         Files.writeString(
                 directory.resolve("192.0.2.12"), "name n2\nhas python3\n" + MEMBER + RUNNING);
