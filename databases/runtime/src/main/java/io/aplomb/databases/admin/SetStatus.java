@@ -86,7 +86,7 @@ public record SetStatus(
 
     /**
      * Returns a sentence for each parameter that differs between the servers that answer, and for
-     * each database of the primary whose sessions cannot move.
+     * each database of the primary whose sessions cannot move, or whose collation has changed.
      */
     public static List<String> warnings(ReplicaSet set, MemberClient peers) {
         Map<String, Map<String, String>> parameters =

@@ -444,6 +444,9 @@ public final class PostgresqlServer implements DatabaseServer {
                     StoredCode code = StoredCode.of(session.rows(StoredCode.QUERY).getFirst());
                     code.warning(database).ifPresent(warnings::add);
                 }
+                if (instance.installation().version() >= Collations.FIRST_VERSION) {
+                    Collations.warning(session).ifPresent(warnings::add);
+                }
             }
         }
         return warnings;

@@ -199,7 +199,10 @@ public interface DatabaseServer extends AutoCloseable {
      */
     Map<String, String> comparableParameters() throws IOException;
 
-    /** Returns a sentence for each database whose code keeps sessions from moving. Thread-safe. */
+    /**
+     * Returns a sentence for each database whose code keeps sessions from moving, or whose
+     * collation has changed. Thread-safe.
+     */
     default List<String> sessionWarnings() throws IOException {
         return List.of();
     }

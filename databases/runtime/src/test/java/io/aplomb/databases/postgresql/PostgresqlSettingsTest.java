@@ -188,6 +188,35 @@ final class PostgresqlSettingsTest {
     }
 
     @Test
+    void collationOfAnotherVersion_isNamed_untilTheAdviceIsFollowed() throws Exception {
+        primary()
+                .query(
+                        "CREATE DATABASE sorted TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en' COLLATION_VERSION '1'");
+        try (Session session =
+                primary().instance().connect(Session.MONITOR, "sorted", Session.TIMEOUT)) {
+            session.execute(
+                    "CREATE COLLATION public.used (provider = icu, locale = 'fr', version = '1')");
+            session.execute(
+                    "CREATE COLLATION public.spare (provider = icu, locale = 'de', version = '1')");
+            session.execute(
+                    "CREATE TABLE public.names (name text COLLATE public.used PRIMARY KEY)");
+            String warning = Collations.warning(session).orElseThrow();
+            assertThat(primary().server().sessionWarnings()).contains(warning);
+            assertThat(warning)
+                    .contains("ALTER DATABASE sorted", "used REFRESH")
+                    .doesNotContain("spare");
+
+            for (String statement : warning.substring(warning.indexOf("REINDEX")).split("; ", -1)) {
+                session.execute(statement);
+            }
+
+            assertThat(Collations.warning(session)).isEmpty();
+        } finally {
+            primary().query("DROP DATABASE sorted WITH (FORCE)");
+        }
+    }
+
+    @Test
     void limitRaisedOnlyOnThePrimary_restartsTheStandby_andIsReported() throws Exception {
         assertThat(differences()).isEmpty();
         raiseOnPrimary("max_locks_per_transaction = 200");
