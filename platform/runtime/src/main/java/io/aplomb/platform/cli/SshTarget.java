@@ -120,10 +120,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 "Plan: install this computer's %s, and restart the daemon, in turn on:%n", version);
         turns.forEach(turn -> out.println("  " + turn.description()));
         requireConsent(command);
-        upgrade.run(
-                turns,
-                command.list(PlatformSpec.CONFIRM).contains(RollingUpgrade.PROBLEMS),
-                out::println);
+        upgrade.run(turns, command.confirms(RollingUpgrade.PROBLEMS), out::println);
         out.printf(
                 "All machines have %s. To bring the platform up to date: aplomb apply%n", version);
     }
