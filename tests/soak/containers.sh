@@ -1,6 +1,11 @@
-# shellcheck shell=bash disable=SC2154 # the scripts that source it set base and vip
-# Debian machines with systemd, in containers on a private network. Sourced by packages and from-laptop, which set base to the
-# directory of a Debian root, and vip to the address of the service.
+# shellcheck shell=bash disable=SC2154 # the scripts that source it set release and vip
+# Debian machines with systemd, in containers on a private network. The script that sources this file sets release to 12 or 13,
+# and vip to the address of the service.
+case $release in
+  12) suite=bookworm ;;
+  13) suite=trixie ;;
+  *) echo "the release of Debian must be 12 or 13" >&2; exit 2 ;;
+esac
 machines=(node1 node2 node3)
 net=aplomb-packages-$$
 work=$(mktemp -d)
@@ -39,6 +44,20 @@ clean_up() {
   for machine in "${machines[@]}" web1 web2 client switch; do ip netns delete "$net-$machine" 2>/dev/null; done
   for hierarchy in $(hierarchies); do find "$hierarchy/$net"-* -depth -type d -delete 2>/dev/null; done
   rm -rf --one-file-system "$work"
+}
+
+# use_root NAME PACKAGE,... [COMMANDS]: selects the machines' root. The first use creates it, and runs the commands in it.
+use_root() {
+  base=${APLOMB_DEBIAN_ROOT:-/var/cache/aplomb-tests/debian}-$release-$1
+  [ ! -d "$base" ] || return 0
+  step "creating a Debian root in $base"
+  rm -rf --one-file-system "$base.new"
+  mkdir -p "$base.new"
+  unshare -m debootstrap --variant=minbase --include="systemd,systemd-sysv,dbus,iproute2,procps,$2" $suite "$base.new" >/dev/null
+  printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$base.new/usr/sbin/policy-rc.d"
+  DEBIAN_FRONTEND=noninteractive unshare --fork --pid --mount chroot "$base.new" sh -ec "mount -t proc proc /proc; ${3:-}" >/dev/null
+  rm "$base.new/usr/sbin/policy-rc.d"
+  mv "$base.new" "$base"
 }
 
 create_network() {
