@@ -43,10 +43,13 @@ public final class GuardedDirectory {
 
     private static final String RUN_BESIDE = "(" + BIND + "); [ $? = 0 ] && shift 2 && exec \"$@\"";
 
-    /** The mount is moved over the directory, so that the program sees the usual path. */
+    /**
+     * The mount is moved over the directory, so that the program sees the usual path. Since
+     * util-linux 2.39, mount does not follow a link at the end of the target, hence the dot.
+     */
     private static final String RUN_INSIDE =
             BIND
-                    + "exec 9<.; cd \"$2\"; mount -c --move \"$2\" /proc/self/fd/9; shift 2; exec \"$@\" 9<&-";
+                    + "exec 9<.; cd \"$2\"; mount -c --move \"$2\" /proc/self/fd/9/.; shift 2; exec \"$@\" 9<&-";
 
     /**
      * Keeps the file system busy in the daemon's namespace, so that an agent that unmounts it finds
