@@ -34,7 +34,7 @@ CONFIG
   printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(command -v ssh)" "$work/ssh_config" >"$work/bin/ssh"
   chmod +x "$work/bin/ssh"
   for machine in "${machines[@]}"; do
-    on "$machine" 'tee >/dev/null /root/key; for home in /root /home/admin; do install -D -m 644 /root/key $home/.ssh/authorized_keys; done' <"$work/key.pub"
+    on "$machine" 'cat >/run/key.pub; for home in /root /home/admin; do install -D -m 644 /run/key.pub $home/.ssh/authorized_keys; done' <"$work/key.pub"
   done
 }
 
