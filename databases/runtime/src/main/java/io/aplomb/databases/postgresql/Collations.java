@@ -33,13 +33,12 @@ final class Collations {
         if (rows.isEmpty()) {
             return Optional.empty();
         }
+        String name = session.text("SELECT quote_ident(current_database())");
+        String refreshes = rows.stream().map(List::getFirst).collect(Collectors.joining("; "));
         String text =
-                "The database %1$s was indexed with another version of its collation, so queries can miss rows."
-                        + " When all servers have the same system, run in it: REINDEX DATABASE CONCURRENTLY %1$s; %2$s";
-        return Optional.of(
-                text.formatted(
-                                session.text("SELECT quote_ident(current_database())"),
-                                rows.stream().map(List::getFirst).collect(Collectors.joining("; ")))
-                        .replaceAll("\\p{Cc}", "?"));
+                ("The database %1$s was indexed with another version of its collation, so queries can miss rows."
+                                + " When all servers have the same system, run in it: REINDEX DATABASE CONCURRENTLY %1$s; %2$s")
+                        .formatted(name, refreshes);
+        return Optional.of(text.replaceAll("\\p{Cc}", "?"));
     }
 }
