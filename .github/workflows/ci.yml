@@ -14,16 +14,19 @@ concurrency:
 
 jobs:
   test:
-    name: ${{ matrix.part }}
+    name: ${{ matrix.part }} on Debian ${{ matrix.debian }}
     strategy:
       fail-fast: false
       matrix:
         part: [lint, unit, system, cluster]
+        debian: [12, 13]
+        exclude:
+          - {part: lint, debian: 13}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     # The tests are written for Debian's packages, and need root, namespaces and loop devices.
     container:
-      image: debian:bookworm
+      image: debian:${{ matrix.debian }}
       options: --privileged --init --volume /dev:/dev
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
@@ -38,5 +41,5 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports-${{ matrix.part }}
+          name: test-reports-${{ matrix.part }}-${{ matrix.debian }}
           path: '**/target/surefire-reports'

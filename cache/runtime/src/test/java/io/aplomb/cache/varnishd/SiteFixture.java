@@ -66,11 +66,12 @@ final class SiteFixture implements AutoCloseable {
                         directory.resolve("fpm.conf"),
                         "[global]\nerror_log=%s/fpm.log\n[www]\nlisten=%s\npm=static\npm.max_children=2\n"
                                 .formatted(directory, socket));
+        // Debian names the program after the version, as it does php8.2.
+        String fpm =
+                String.valueOf(RequiredTool.path("php").toRealPath().getFileName())
+                        .replace("php", "php-fpm");
         php =
-                new ProcessBuilder(
-                                RequiredTool.path("php-fpm8.2").toString(),
-                                "-nFRy",
-                                pool.toString())
+                new ProcessBuilder(RequiredTool.path(fpm).toString(), "-nFRy", pool.toString())
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("fpm.out").toFile())
                         .start();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
@@ -451,8 +452,10 @@ abstract class EngineScenarios {
     }
 
     private Process readBinaryLog(String file) throws Exception {
+        boolean mysql = primary().settings().engine() == Engine.MYSQL;
         return new ProcessBuilder(
-                        Installation.find(primary()).program("mysqlbinlog"),
+                        Installation.find(primary())
+                                .program(mysql ? "mysqlbinlog" : "mariadb-binlog"),
                         "--no-defaults",
                         "--read-from-remote-server",
                         "--stop-never",

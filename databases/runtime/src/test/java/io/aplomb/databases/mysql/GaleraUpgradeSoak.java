@@ -85,7 +85,7 @@ final class GaleraUpgradeSoak {
     @Test
     void serverWithTheTablesOfAnOlderSeries_isUpgraded_andReplicatesNothing() throws Exception {
         TestNode replica = nodes.getLast();
-        Path version = replica.data().resolve("mysql_upgrade_info");
+        Path version = replica.versionFile();
         assertThat(version).as("after a state transfer").content().matches("[\\d.]+-MariaDB");
         try (Session writer = nodes.getFirst().administrator()) {
             writer.execute("DROP TABLE mysql.index_stats");
@@ -100,6 +100,6 @@ final class GaleraUpgradeSoak {
             }
             assertThat(writer.rows(TABLE)).isEmpty();
         }
-        assertThat(version).content().doesNotContain("10.5.19");
+        assertThat(replica.versionFile()).content().doesNotContain("10.5.19");
     }
 }

@@ -154,7 +154,7 @@ final class MariadbServerTest extends EngineScenarios {
     void aReplicaWithTheTablesOfAnOlderSeriesIsUpgradedWithoutDiverging() throws Exception {
         TestNode replica = replicas().getLast();
         int clones = replica.clones();
-        Path version = replica.data().resolve("mysql_upgrade_info");
+        Path version = replica.versionFile();
         try (Session session = replica.administrator()) {
             session.execute("SET sql_log_bin = 0", "DROP TABLE mysql.index_stats");
             follow(replica, true);
@@ -164,7 +164,7 @@ final class MariadbServerTest extends EngineScenarios {
             follow(replica, true);
             assertThat(session.rows("SHOW TABLES IN mysql LIKE 'index_stats'")).hasSize(1);
         }
-        assertThat(version).content().doesNotContain("10.5.19");
+        assertThat(replica.versionFile()).content().doesNotContain("10.5.19");
         replica.server().freeze();
         follow(replica, true);
         assertThat(replica.clones()).isEqualTo(clones);

@@ -68,6 +68,12 @@ final class TestNode implements Environment {
         return installation.data();
     }
 
+    /** Returns the file with the version of the system tables, which MariaDB 11 has renamed. */
+    Path versionFile() {
+        Path renamed = data().resolve("mariadb_upgrade_info");
+        return Files.exists(renamed) ? renamed : data().resolve("mysql_upgrade_info");
+    }
+
     List<String> divergences() {
         return diverged;
     }
