@@ -39,7 +39,8 @@ public final class Amounts {
         return "%s, about %s left".formatted(amount, time(leftSeconds));
     }
 
-    private static String time(long seconds) {
+    /** Returns a duration in seconds, in minutes, or in hours and minutes. */
+    public static String time(long seconds) {
         if (seconds < 120) {
             return seconds + " s";
         }

@@ -4,13 +4,14 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.databases.model.MemberProgress;
+import io.aplomb.host.time.SystemClock;
+import io.aplomb.storage.volume.HealProgress;
 
 /** The progress with which the databases and the volumes catch up. Not thread-safe. */
 final class CatchUpProgress {
     private final MemberProgress members = new MemberProgress();
+    private final HealProgress heals = new HealProgress();
     private long memberAdvances;
-    private long fewestHeals = Long.MAX_VALUE;
-    private long healAdvances;
 
     void observe(PlatformSnapshot snapshot) {
         ClusterOverview cluster = snapshot.cluster();
@@ -18,19 +19,18 @@ final class CatchUpProgress {
             return;
         }
         memberAdvances = members.observe(cluster.databases());
-        long heals =
+        long pending =
                 cluster.volumes().stream()
                         .flatMap(volume -> volume.bricks().stream())
                         .mapToLong(VolumeStatus.BrickStatus::pendingHeals)
                         .sum();
-        if (heals > 0 && heals < fewestHeals) {
-            fewestHeals = heals;
-            healAdvances++;
+        if (pending > 0) {
+            heals.observe(pending, SystemClock.nowMs());
         }
     }
 
     /** Returns a number that grows with each advance. */
     long position() {
-        return memberAdvances + healAdvances;
+        return memberAdvances + heals.position();
     }
 }

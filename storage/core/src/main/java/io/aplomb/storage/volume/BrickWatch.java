@@ -24,6 +24,15 @@ public final class BrickWatch {
     /** Leaves time for the alert to be sent within a minute. */
     static final long STALLED_MS = 30_000;
 
+    /** The increase of the pending heals from which its rate is computed. */
+    private static final long RISE_STEP = 20;
+
+    /** Gluster takes less than this to find a file that an empty brick lacks. */
+    private static final long FIND_MS = 100;
+
+    /** Clients can also cause a fast rise while healing is blocked, so it counts only this long. */
+    private static final long MAX_RISE_MS = 15 * 60_000;
+
     /** How often statistics are committed that change nothing in the diagnosis. */
     static final long STATISTICS_MS = 10_000;
 
@@ -38,6 +47,9 @@ public final class BrickWatch {
     private long restartDelayMs = RESTART_DELAY_MS;
     private long pending;
     private long progressMs;
+    private long fellMs;
+    private long stepCount;
+    private long stepMs;
     private long examinedMs;
     private long reportedMs;
 
@@ -46,6 +58,8 @@ public final class BrickWatch {
         connectedMs = nowMs;
         restartAtMs = nowMs + RESTART_DELAY_MS;
         progressMs = nowMs;
+        fellMs = nowMs;
+        stepMs = nowMs;
         examinedMs = nowMs;
         reportedMs = nowMs;
     }
@@ -79,7 +93,9 @@ public final class BrickWatch {
     }
 
     /**
-     * Records the number of pending heals, and returns whether to examine them now.
+     * Records the number of pending heals, and returns whether to examine them now. A fast rise
+     * counts as progress: Gluster is then finding the files of an empty brick, and an examination,
+     * which reads all of them three times, would slow it down.
      *
      * @param count those of the whole replica set; 0 if this brick has none
      * @param possible whether all bricks of the replica set are online
@@ -87,6 +103,15 @@ public final class BrickWatch {
     public boolean takeExamination(long count, boolean possible, long nowMs) {
         if (count == 0 || count < pending || !possible) {
             progressMs = nowMs;
+            fellMs = nowMs;
+            stepCount = count;
+            stepMs = nowMs;
+        } else if (count >= stepCount + RISE_STEP) {
+            if (nowMs - stepMs <= (count - stepCount) * FIND_MS && nowMs - fellMs < MAX_RISE_MS) {
+                progressMs = nowMs;
+            }
+            stepCount = count;
+            stepMs = nowMs;
         }
         pending = count;
         return nowMs - Math.max(progressMs, examinedMs) >= EXAMINE_MS;

@@ -323,6 +323,22 @@ class VolumeDecisionsTest {
     }
 
     @Test
+    void watch_healsThatRiseFast_areExaminedOnlyAfterAQuarterOfAnHour() {
+        assertThat(secondsUntilExamination(5)).isEqualTo(5);
+        assertThat(secondsUntilExamination(50)).isBetween(900L, 905L);
+    }
+
+    private static long secondsUntilExamination(int risePerSecond) {
+        BrickWatch watch = new BrickWatch(0);
+        long second = 1;
+        while (second < 3_600
+                && !watch.takeExamination(second * risePerSecond, true, second * 1000)) {
+            second++;
+        }
+        return second;
+    }
+
+    @Test
     void watch_copyOfADirectoryThatCatchesUp_advances_butNotOneThatWavers() {
         BrickWatch watch = new BrickWatch(0);
         assertThat(watch.takeDifferences(Map.of("b/d", 470L))).isFalse();

@@ -43,8 +43,8 @@ import java.util.stream.Stream;
  * status commands take a lock on all servers, and wait for those that are down. Thread-safe.
  */
 public record LocalBrick(String volume, Brick brick) {
-    /** Counting stops here, so that it takes a fraction of a second. */
-    private static final long MAX_PENDING = 100_000;
+    /** Counting stops here, to bound its time. Above this number, a heal shows no progress. */
+    private static final long MAX_PENDING = 1_000_000;
 
     /** The permission to enter a directory, for the group or for all. */
     private static final int OTHERS_ENTER = 0011;

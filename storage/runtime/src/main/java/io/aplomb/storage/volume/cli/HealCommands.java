@@ -11,6 +11,7 @@ import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.Diagnosis;
+import io.aplomb.storage.volume.HealProgress;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
@@ -119,6 +120,7 @@ final class HealCommands {
     static void awaitHealed(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
         AtomicLong progressMs = new AtomicLong(SystemClock.nowMs());
+        HealProgress heals = new HealProgress();
         AtomicLong lastTotal = new AtomicLong();
         call.await(
                 HEAL_LIMIT,
@@ -139,9 +141,10 @@ final class HealCommands {
                         throw CommandFailure.because(
                                 obstacle.get().text(), "  " + obstacle.get().advice());
                     }
+                    heals.observe(pending.getMax(), SystemClock.nowMs());
                     return pending.getSum() == 0
                             ? Optional.empty()
-                            : Optional.of("pending heals: " + pending.getMax());
+                            : Optional.of(heals.describe(SystemClock.nowMs()));
                 });
     }
 

@@ -1,0 +1,45 @@
+package io.aplomb.storage.volume;
+
+import io.aplomb.base.text.Amounts;
+
+/**
+ * The progress of a volume's heals. Gluster finds the files to heal one directory at a time, so
+ * their number rises before it falls. Progress therefore counts from the highest number so far. Not
+ * thread-safe.
+ */
+public final class HealProgress {
+    private long pending;
+    private long most;
+    private long mostAtMs;
+    private long fewest;
+    private long advances;
+
+    /** Records the number of pending heals, at a time of a monotonic clock. */
+    public void observe(long count, long nowMs) {
+        pending = count;
+        if (count > most) {
+            most = count;
+            mostAtMs = nowMs;
+            fewest = count;
+        } else if (count < fewest) {
+            fewest = count;
+            advances++;
+        }
+    }
+
+    /** Returns a number that grows with each advance, but not with a count that only fluctuates. */
+    public long position() {
+        return advances;
+    }
+
+    /** Returns the pending number, and once it has fallen, the total and the time left. */
+    public String describe(long nowMs) {
+        String text = "pending heals: " + pending;
+        if (pending == most) {
+            return text;
+        }
+        long leftSeconds = Math.ceilDiv(pending * (nowMs - mostAtMs), 1000 * (most - pending));
+        return "%s of %d found so far, about %s left"
+                .formatted(text, most, Amounts.time(leftSeconds));
+    }
+}
