@@ -19,8 +19,14 @@ final class Upload implements Delta.Target {
     /** The daemon's heap holds several copies of a request. */
     private static final int MAX_CHUNK_BYTES = 1 << 20;
 
-    /** The number of small requests from which the latency of the network is estimated. */
+    /**
+     * The number of small requests from which the latency of the network is first estimated, and
+     * the interval of later ones. The first requests of a JVM are slow.
+     */
     private static final int SAMPLES = 8;
+
+    /** A busy machine on a local network answers a small request within this time. */
+    private static final int DISTANT_MS = 20;
 
     private final Transport transport;
     private final String machine;
@@ -98,7 +104,7 @@ final class Upload implements Delta.Target {
 
     /** Each request waits for its answer, so a distant machine gets larger ones. */
     private int chunkBytes() {
-        return requests < SAMPLES
+        return requests < SAMPLES || requests % SAMPLES == 0 || fastestMs < DISTANT_MS
                 ? MIN_CHUNK_BYTES
                 : Math.clamp(fastestMs * MIN_CHUNK_BYTES / 2, MIN_CHUNK_BYTES, MAX_CHUNK_BYTES);
     }
