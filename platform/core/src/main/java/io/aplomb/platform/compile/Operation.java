@@ -459,8 +459,7 @@ public sealed interface Operation {
         public String description() {
             return item.kind() == Item.Kind.RESOURCE
                     ? "run %s only while this site is active".formatted(item.name())
-                    : "share the %s '%s' with the other site"
-                            .formatted(item.kind().label(), item.name());
+                    : "share %s with the other site".formatted(item.description());
         }
 
         @Override

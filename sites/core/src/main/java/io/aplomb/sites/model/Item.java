@@ -1,5 +1,6 @@
 package io.aplomb.sites.model;
 
+import io.aplomb.base.text.PartNames;
 import java.util.Locale;
 
 /** Something that follows the ticket. It has the same name at both sites. Immutable. */
@@ -32,5 +33,10 @@ public record Item(Kind kind, String name) {
     /** Returns the kind and the name, as users write them. */
     public String label() {
         return kind.label() + " " + name;
+    }
+
+    /** Returns the item's name for a sentence. */
+    public String description() {
+        return PartNames.of(kind.label(), name);
     }
 }

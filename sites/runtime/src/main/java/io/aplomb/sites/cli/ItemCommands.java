@@ -54,7 +54,7 @@ final class ItemCommands {
         Item item = item(call);
         if (!new SiteItems(call).hasAnyOf(item)) {
             throw CommandFailure.because(
-                    item.label() + " has not been added",
+                    item.description() + " has not been added",
                     "  "
                             + Suggestions.advice(
                                     item.name(),

@@ -186,7 +186,7 @@ final class Moves {
                     ? item.isData()
                     : !copy.get().problem().isEmpty() || copy.get().lagMs() < 0) {
                 obstacles.add(
-                        item.label()
+                        item.description()
                                 + ": "
                                 + copy.map(SiteCopy::problem)
                                         .filter(each -> !each.isEmpty())

@@ -82,7 +82,7 @@ final class SiteItems {
 
     private void commit(Item item) throws CommandFailure, IOException, InterruptedException {
         if (!isAdded(item)) {
-            call.configure(known -> known.with(item), "added " + item.label());
+            call.configure(known -> known.with(item), "added " + item.description());
         }
     }
 
@@ -91,7 +91,7 @@ final class SiteItems {
         SiteReport report = call.sites().member().callPeer(Sites.REPORT, Operation.EMPTY);
         if (!report.items().contains(item)) {
             throw CommandFailure.because(
-                    "%s has not added %s".formatted(site.peerName(), item.label()),
+                    "%s has not added %s".formatted(site.peerName(), item.description()),
                     "  run this at the active site first");
         }
         return report;
@@ -286,7 +286,7 @@ final class SiteItems {
                 && items.application().find(item.name()).isPresent()) {
             call.resources().run("resource", "disable", item.name());
         }
-        call.configure(known -> known.without(item), "removed " + item.label());
+        call.configure(known -> known.without(item), "removed " + item.description());
         if (database != null && active) {
             database.commit(new Change.SetRemoteServers(Map.of()));
             removeConstraint("site-order-" + item.name() + "-clone");

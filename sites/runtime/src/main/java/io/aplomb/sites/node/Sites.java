@@ -344,7 +344,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     private String text(Item item) throws IOException {
         LocalItems items = member().items(new SiteStore(attachment().node()).pairing());
         if (!items.isShared(item)) {
-            throw new IOException("%s has not been added there".formatted(item.label()));
+            throw new IOException("%s has not been added there".formatted(item.description()));
         }
         return items.text(item);
     }
