@@ -6,8 +6,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 
-/** The {@code aplomb demo [--once]} command and the hidden commands for its child processes. */
+/** The {@code aplomb demo} command and the hidden commands for its child processes. */
 public final class DemoCommand {
 
     public static final String NAME = "demo";
@@ -20,7 +21,8 @@ public final class DemoCommand {
 
     private static final int OK = 0;
     private static final int FAILED = 1;
-    private static final String ONCE = "--once";
+    private static final String KEEP = "--keep";
+    private static final String FILES = "--files";
 
     private final PrintStream out;
     private final PrintStream err;
@@ -33,7 +35,7 @@ public final class DemoCommand {
     /** Runs the demo. Returns 0 if everything went as expected. */
     public int run(Arguments command) {
         try {
-            return PlatformDemo.start(command.has(ONCE));
+            return PlatformDemo.start(Stream.of(KEEP, FILES).filter(command::has).toList());
         } catch (IOException failure) {
             err.println("aplomb demo: " + failure.getMessage());
             return FAILED;
@@ -43,12 +45,12 @@ public final class DemoCommand {
         }
     }
 
-    /** Runs the demo in this process, which must be allowed to create namespaces. */
+    /** Runs the demo in this process. */
     public int runInLab(Arguments command) {
         List<String> arguments = command.operands();
         try {
             return PlatformDemo.run(
-                            Path.of(arguments.get(0)), Boolean.parseBoolean(arguments.get(1)), out)
+                            Path.of(arguments.get(0)), command.has(KEEP), command.has(FILES), out)
                     ? OK
                     : FAILED;
         } catch (IOException failure) {

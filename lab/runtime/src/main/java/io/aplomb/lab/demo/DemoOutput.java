@@ -42,6 +42,14 @@ final class DemoOutput {
         out.flush();
     }
 
+    /** Prints the last screen: a table, and some lines below it. */
+    synchronized void result(String table, String... lines) {
+        heading("Result");
+        out.print(table);
+        out.println(String.join("\n", lines));
+        out.flush();
+    }
+
     private double secondsSinceStart() {
         return (System.nanoTime() - startNs) / 1e9;
     }

@@ -7,7 +7,9 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 
 /**
  * The web server of the lab {@code tp5}. It returns its name and address on {@code /}, and "ok" on
@@ -16,6 +18,7 @@ import java.util.concurrent.Executors;
 final class DemoWebServer {
 
     private static final int BACKLOG = 1024;
+    private static final Pattern GREETING = Pattern.compile("^Hello from ([\\w-]+)");
 
     private DemoWebServer() {}
 
@@ -34,6 +37,11 @@ final class DemoWebServer {
                 exchange -> respond(exchange, "Hello from %s at %s\n".formatted(name, address)));
         server.createContext("/health", exchange -> respond(exchange, "ok\n"));
         server.start();
+    }
+
+    /** Returns the name of the server that has sent a home page; nothing for any other page. */
+    static Optional<String> nameIn(String page) {
+        return GREETING.matcher(page).results().map(match -> match.group(1)).findFirst();
     }
 
     private static void respond(HttpExchange exchange, String text) throws IOException {

@@ -1,16 +1,21 @@
 package io.aplomb.lab.demo;
 
+import io.aplomb.host.rpc.Json;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.cli.DemoFiles;
+import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.lab.cli.PlatformTopology;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.monitoring.timeline.Timelines;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.drill.ReportText;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
@@ -45,13 +50,15 @@ final class DrilledDemo {
      * Reads the platform file.
      *
      * @param directory the lab's directory
+     * @param files whether to add shared files, if this computer allows it
      */
-    DrilledDemo(Path directory, DemoOutput output) throws IOException {
+    DrilledDemo(Path directory, boolean files, DemoOutput output) throws IOException {
         this.directory = directory;
         this.output = output;
         this.source = Source.read(DemoFiles.platform().toString());
         this.platform = source.contents().main();
-        this.lackingForVolume = DemoVolume.lacking();
+        this.lackingForVolume =
+                files ? DemoVolume.lacking() : Optional.of("add --files, and run as root");
     }
 
     /** Describes the platform, and boots its machines. */
@@ -81,6 +88,7 @@ final class DrilledDemo {
      * Causes the failures, and returns whether the platform recovered from each, and lost nothing.
      */
     boolean run(Lab lab) throws IOException, InterruptedException {
+        long startMs = System.currentTimeMillis();
         boolean hasVolume = lackingForVolume.isEmpty();
         Path file = hasVolume ? addVolume(lab) : DemoFiles.platform();
         // Monitoring begins only now, so that the first start does not count as an outage.
@@ -97,12 +105,23 @@ final class DrilledDemo {
             LabProcess probe = client.start("aplomb", "probe", site + "count", "--every", "100ms");
             students.resetStatistics();
             output.heading("aplomb drill, while students register");
-            boolean passed = drill(client, file);
+            Report report = drill(client, file);
             probe.stop();
-            output.heading("The students, who retry after an error or two seconds");
-            output.event(students.statistics().text());
-            passed &= students.verify(output);
-            return (!hasVolume || verifyDocuments(lab)) && passed;
+            String statistics = students.statistics().text();
+            boolean passed = students.verify(output);
+            passed &= (!hasVolume || verifyDocuments(lab)) && report.passed();
+            output.heading(
+                    "The most severe incident, across all layers and machines (aplomb timeline)");
+            Timelines.worstIncident(LabEvents.directories(directory), startMs, false)
+                    .lines()
+                    .forEach(output::note);
+            output.result(
+                    ReportText.summary(report),
+                    statistics,
+                    passed
+                            ? "Passed: no registration was lost. To try the platform yourself, add --keep."
+                            : "FAILED: see the lines marked WRONG or FAILED above.");
+            return passed;
         }
     }
 
@@ -151,7 +170,8 @@ final class DrilledDemo {
                         cluster().local().databasePassword());
     }
 
-    private boolean drill(LabMachine client, Path file) throws IOException, InterruptedException {
+    private Report drill(LabMachine client, Path file) throws IOException, InterruptedException {
+        Path report = directory.resolve("drill.json");
         Process drill =
                 aplomb(
                         client,
@@ -161,6 +181,8 @@ final class DrilledDemo {
                         PAGES,
                         "--skip",
                         SKIPPED,
+                        "--json",
+                        report.toString(),
                         PlatformSpec.LAB_DIRECTORY,
                         directory.toString());
         try (BufferedReader lines = drill.inputReader(StandardCharsets.UTF_8)) {
@@ -172,6 +194,9 @@ final class DrilledDemo {
             }
             output.table(lines.readAllAsString());
         }
-        return drill.waitFor() == 0;
+        if (drill.waitFor() != 0 && !Files.exists(report)) {
+            throw new IOException("the drill could not run; see above");
+        }
+        return Json.read(Files.readString(report), Report.class);
     }
 }

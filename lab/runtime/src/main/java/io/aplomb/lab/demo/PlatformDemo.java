@@ -13,7 +13,6 @@ import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.lab.cli.PublishedPorts;
 import io.aplomb.lab.cli.ScopedDirectory;
-import io.aplomb.monitoring.timeline.Timelines;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -40,10 +40,10 @@ final class PlatformDemo {
     /**
      * Runs the demo in a child process and returns its exit code.
      *
-     * @param once whether to exit after the last scenario
-     * @throws IOException if the example application is not built, or namespaces are not permitted
+     * @param options the options of the command
+     * @throws IOException if the example application is not built
      */
-    static int start(boolean once) throws IOException, InterruptedException {
+    static int start(List<String> options) throws IOException, InterruptedException {
         if (!Files.isDirectory(DemoFiles.example().resolve("target/progres"))) {
             throw new IOException(
                     "the example application is not built (%s); build it with `./mvnw -Pjar -pl examples/progres package`"
@@ -55,11 +55,12 @@ final class PlatformDemo {
         List<String> program = new ArrayList<>(SelfCommand.command());
         // As on the machines, the optimizing compiler would cost more time than it saves.
         program.add(1, "-XX:TieredStopAtLevel=1");
-        program.addAll(List.of(DemoCommand.PLATFORM, directory.toString(), Boolean.toString(once)));
+        program.addAll(List.of(DemoCommand.PLATFORM, directory.toString()));
+        program.addAll(options);
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
         List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
-        command.addAll(isolation().command(ScopedDirectory.command(directory, program)));
+        command.addAll(IsolationMode.best().command(ScopedDirectory.command(directory, program)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -68,17 +69,6 @@ final class PlatformDemo {
         Process demo = builder.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(demo)));
         return demo.waitFor();
-    }
-
-    private static IsolationMode isolation() throws IOException {
-        try {
-            return IsolationMode.find();
-        } catch (IOException refused) {
-            throw new IOException(
-                    refused.getMessage()
-                            + ". Without namespaces, `aplomb lab up tp5` shows the failover of load balancers",
-                    refused);
-        }
     }
 
     /**
@@ -96,23 +86,26 @@ final class PlatformDemo {
         }
     }
 
-    /** Runs the demo in this process. Returns whether everything went as expected. */
-    static boolean run(Path directory, boolean once, PrintStream out)
+    /**
+     * Runs the demo in this process. Returns whether everything went as expected.
+     *
+     * @param keep whether the platform stays up after the result
+     * @param files whether to add shared files
+     */
+    static boolean run(Path directory, boolean keep, boolean files, PrintStream out)
             throws IOException, InterruptedException {
         ParentDeathWatcher.watch();
         DemoOutput output = new DemoOutput(out, System.nanoTime());
-
+        Settings settings = new Settings(directory, DemoFiles.launcher(), List.of(), output::event);
+        Optional<String> refusal = IsolationMode.whyNoNetworks();
+        if (refusal.isPresent()) {
+            return LoopbackDemo.run(settings, refusal.get(), output);
+        }
         Map<String, String> journalHere =
                 Map.of(EventDirectory.VARIABLE, LabEvents.ofSupervisor(directory).toString());
         try (EventJournal journal = EventJournal.open(journalHere, "demo")) {
-            DrilledDemo demo = new DrilledDemo(directory, output);
-            try (Lab lab =
-                            demo.start(
-                                    new Settings(
-                                            directory,
-                                            DemoFiles.launcher(),
-                                            List.of(),
-                                            output::event));
+            DrilledDemo demo = new DrilledDemo(directory, files, output);
+            try (Lab lab = demo.start(settings);
                     PublishedPorts ports = PublishedPorts.open(lab)) {
                 demo.apply();
                 output.event("The platform is up. For your browser, while it lasts:");
@@ -121,8 +114,8 @@ final class PlatformDemo {
                         Closeable _ =
                                 LabPlatforms.serveDrill(lab, directory, ports, console, journal)) {
                     console.statusLines().forEach(output::note);
-                    boolean good = runFailures(demo, lab, directory, output);
-                    if (!once) {
+                    boolean good = demo.run(lab);
+                    if (keep) {
                         ports.describe().forEach(output::note);
                         console.statusLines().forEach(output::note);
                         output.note("The platform stays up for you to try. Ctrl-C ends it.");
@@ -132,21 +125,5 @@ final class PlatformDemo {
                 }
             }
         }
-    }
-
-    private static boolean runFailures(DrilledDemo demo, Lab lab, Path directory, DemoOutput output)
-            throws IOException, InterruptedException {
-        long startMs = System.currentTimeMillis();
-        boolean good = demo.run(lab);
-        output.heading(
-                "The most severe incident, across all layers and machines (aplomb timeline)");
-        Timelines.worstIncident(LabEvents.directories(directory), startMs, false)
-                .lines()
-                .forEach(output::note);
-        output.heading(
-                good
-                        ? "Done: each kind of part failed once, and no registration was lost"
-                        : "FAILED: see the lines marked WRONG or FAILED above");
-        return good;
     }
 }

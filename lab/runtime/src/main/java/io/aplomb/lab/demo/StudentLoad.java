@@ -42,7 +42,7 @@ final class StudentLoad implements AutoCloseable {
         String text() {
             return String.format(
                     Locale.ROOT,
-                    "Students waited %.2f s at most; %d of %d requests were made again; %d registered.",
+                    "Students waited at most %.1f s, and repeated %d of %d requests; %d registered.",
                     longestWaitMs / 1000.0,
                     failures,
                     requests,

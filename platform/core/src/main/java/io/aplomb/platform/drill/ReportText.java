@@ -26,6 +26,28 @@ public final class ReportText {
                 + "\n";
     }
 
+    /**
+     * Returns a narrow table with the outage, the failed requests and the lost writes of each
+     * event.
+     */
+    public static String summary(Report report) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("EVENT", "OUTAGE", "FAILED", "LOST WRITES"));
+        for (Report.Trial trial : report.trials()) {
+            Report.Requests requests = trial.requests();
+            rows.add(
+                    List.of(
+                            trial.event(),
+                            seconds(requests.outageMs()),
+                            requests.failed() + " of " + requests.sent(),
+                            trial.allWrites()
+                                    .reduce(Report.Writes::plus)
+                                    .map(ReportText::lost)
+                                    .orElse("-")));
+        }
+        return TextTable.of(rows);
+    }
+
     /** Returns the result of one trial in a line, for the progress. */
     public static String line(Report.Trial trial) {
         return "outage %s, %d of %d requests failed"

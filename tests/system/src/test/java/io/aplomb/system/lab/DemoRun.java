@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One run of {@code aplomb demo --once}, whose temporary files go to a directory. */
+/** One run of {@code aplomb demo}, whose temporary files go to a directory. */
 record DemoRun(ProcessBuilder builder, Path directory) {
     static final int LIMIT_S = 480;
 
@@ -20,8 +20,7 @@ record DemoRun(ProcessBuilder builder, Path directory) {
 
     static DemoRun asRoot(Path directory) {
         ProcessBuilder builder =
-                new ProcessBuilder(Launcher.built().toString(), "demo", "--once")
-                        .redirectErrorStream(true);
+                new ProcessBuilder(Launcher.built().toString(), "demo").redirectErrorStream(true);
         // The demo runs its daemons as a user would.
 
         builder.environment().put("APLOMB_JAVA_OPTS", "-Djava.io.tmpdir=" + directory);

@@ -16,7 +16,9 @@ class DemoSoak {
     @Test
     void demo_asRoot_failsNoRequestInMovesOrCrashesOfServers(@TempDir Path directory)
             throws Exception {
-        String output = DemoRun.asRoot(directory).play();
+        DemoRun run = DemoRun.asRoot(directory);
+        run.builder().command().add("--files");
+        String output = run.play();
 
         assertThat(output)
                 .containsSubsequence(

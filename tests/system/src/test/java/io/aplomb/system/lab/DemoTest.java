@@ -39,12 +39,16 @@ class DemoTest {
                         "cut the power of tomcat2",
                         "Passed: the platform recovered from 6 event(s), and lost no acknowledged write")
                 .doesNotContain("WRONG");
+        assertThat(output.substring(output.indexOf("== Result")))
+                .hasLineCount(10)
+                .contains("cut the power of tomcat2", "Passed: no registration was lost");
         // The other events fail no request only if they are handled in time; see DemoSoak.
         assertThat(DemoRun.failedRequests(output, "kill progres-tomcat1-8080")).as(output).isZero();
     }
 
     @Test
-    void demo_withoutNamespacePrivileges_failsWithTheReasonAndAnAlternative() throws Exception {
+    void demo_withoutNamespacePrivileges_showsTheLoadBalancers_andTheSudoCommand()
+            throws Exception {
         Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
         ProcessBuilder builder = DemoRun.asRoot(directory).builder();
         builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
@@ -53,10 +57,11 @@ class DemoTest {
             assertThat(output.readAllAsString())
                     .contains(
                             "may not create network namespaces",
-                            "run as root",
-                            "aplomb lab up tp5");
+                            "sudo %s demo".formatted(Launcher.built()),
+                            "Left out: ")
+                    .containsPattern("the loss of the load balancer rp1 +0 of \\d+ +web[23]");
         }
-        assertThat(demo.waitFor()).isEqualTo(1);
+        assertThat(demo.waitFor()).isZero();
     }
 
     @Test
