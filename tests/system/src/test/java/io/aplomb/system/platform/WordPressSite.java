@@ -111,7 +111,8 @@ final class WordPressSite {
         return output;
     }
 
-    private void writePlugin(String code) throws Exception {
+    /** Changes the sources of the next release. */
+    void writePlugin(String code) throws Exception {
         lab.must("mkdir -p %1$s && echo '<?php %2$s' >%1$s/trial.php".formatted(PLUGINS, code));
     }
 }

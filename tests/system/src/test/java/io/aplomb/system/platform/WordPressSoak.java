@@ -12,16 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds the job's command, a rollback and the drill to the steps of {@link WordPressTest}. */
+/**
+ * Adds the job's command, a rollback and the drill to the steps of {@link WordPressTest}. The
+ * README shows this drill.
+ */
 @RunsClusters
 @Timeout(1800)
 class WordPressSoak {
-    /**
-     * A script that only connects to the database. Beside the lab, two processors cannot render the
-     * drill's 20 pages a second.
-     */
-    private static final String CHEAP_PAGE = "/wp-includes/ms-files.php";
-
     @TempDir private Path directory;
 
     @Test
@@ -42,7 +39,15 @@ class WordPressSoak {
                     });
             assertThat(lab.must(APP + "logs blog --since 1h --source server | grep -m 1 Fatal"))
                     .contains("missing_function");
-            lab.drill("--page " + CHEAP_PAGE);
+            ReadmeRecording readme = new ReadmeRecording(lab, directory);
+            site.writePlugin("// the third release");
+            lab.must("sed -i /start-timeout/d platform.yaml");
+            assertThat(
+                            readme.run(
+                                    "aplomb apply --lab trial",
+                                    "aplomb drill --lab trial --page " + PAGE))
+                    .contains("drain, update and check", "\nPassed: ");
+            readme.takePicture("The platform is redundant");
             assertThat(story.get(upload)).contains("an upload");
         } finally {
             lab.printLogsAndRemove();
