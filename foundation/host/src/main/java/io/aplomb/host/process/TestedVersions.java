@@ -15,21 +15,21 @@ import java.util.regex.Pattern;
 /** The systems and the versions of packages on which Aplomb's tests have run. Thread-safe. */
 public final class TestedVersions {
     /** The values of {@code ID} and {@code VERSION_ID} in os-release(5). */
-    private static final Set<String> SYSTEMS = Set.of("debian 12");
+    private static final Set<String> SYSTEMS = Set.of("debian 12", "debian 13");
 
     /** Patterns for the names of Debian packages, and for the start of their tested versions. */
     private static final Map<String, String> PACKAGES =
             Map.of(
                     "postgresql-[0-9.]+",
-                    "15",
+                    "15|17",
                     "mariadb-server",
-                    "10\\.11",
+                    "10\\.11|11\\.8",
                     "glusterfs-client",
-                    "10",
+                    "10|11",
                     "php[0-9.]+-fpm",
-                    "8\\.2",
+                    "8\\.[24]",
                     "restic",
-                    "0\\.14");
+                    "0\\.1[48]");
 
     private static final List<String> QUERY =
             List.of(
