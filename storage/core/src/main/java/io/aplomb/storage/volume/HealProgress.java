@@ -3,11 +3,13 @@ package io.aplomb.storage.volume;
 import io.aplomb.base.text.Amounts;
 
 /**
- * The progress of a volume's heals. Gluster finds the files to heal one directory at a time, so
- * their number rises before it falls. Progress therefore counts from the highest number so far. Not
- * thread-safe.
+ * The progress of a volume's heals. Gluster finds the files to heal in rounds, so their number
+ * rises and falls several times. Progress therefore counts from the last peak. Not thread-safe.
  */
 public final class HealProgress {
+    /** A smaller rise can come from the writes that are in progress. */
+    private static final int NEW_ROUND = 50;
+
     private long pending;
     private long most;
     private long mostAtMs;
@@ -17,7 +19,7 @@ public final class HealProgress {
     /** Records the number of pending heals, at a time of a monotonic clock. */
     public void observe(long count, long nowMs) {
         pending = count;
-        if (count > most) {
+        if (count > most || count >= fewest + NEW_ROUND) {
             most = count;
             mostAtMs = nowMs;
             fewest = count;
@@ -39,7 +41,7 @@ public final class HealProgress {
             return text;
         }
         long leftSeconds = Math.ceilDiv(pending * (nowMs - mostAtMs), 1000 * (most - pending));
-        return "%s of %d found so far, about %s left"
+        return "%s of %d in this round, about %s left"
                 .formatted(text, most, Amounts.time(leftSeconds));
     }
 }

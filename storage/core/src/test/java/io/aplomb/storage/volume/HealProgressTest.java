@@ -18,7 +18,18 @@ class HealProgressTest {
 
         assertThat(progress.position()).isOne();
         assertThat(progress.describe(60_000))
-                .isEqualTo("pending heals: 6000 of 9000 found so far, about 20 s left");
+                .isEqualTo("pending heals: 6000 of 9000 in this round, about 20 s left");
+    }
+
+    @Test
+    void laterAndSmallerRound_advancesToo() {
+        progress.observe(600, 0);
+        progress.observe(10, 30_000);
+        progress.observe(300, 40_000);
+        progress.observe(200, 45_000);
+
+        assertThat(progress.position()).isEqualTo(2);
+        assertThat(progress.describe(45_000)).endsWith("200 of 300 in this round, about 10 s left");
     }
 
     @Test
