@@ -30,11 +30,14 @@ import java.util.stream.Stream;
  *
  * <p>The repair neither writes nor deletes the contents of a file, and leaves Gluster's record of
  * the missed changes as it is. Gluster therefore still decides which copy is good, and copies it.
- * Each step can be interrupted and repeated. Not thread-safe.
+ * Each step can be interrupted and repeated. Thread-safe.
  */
 public final class BrickRepair {
     /** Gluster itself leaves a file without a handle while it creates, renames or deletes it. */
     private static final long SETTLE_MS = 1_000;
+
+    /** Both other bricks of a replica set may request the same repair at the same time. */
+    private static final Object LINKING = new Object();
 
     private final BrickFiles files;
     private int repaired;
@@ -78,13 +81,15 @@ public final class BrickRepair {
         repair.forEachUnlinked(request.directories(), (_, _, gfid) -> unlinked.add(gfid));
         if (!unlinked.isEmpty()) {
             Thread.sleep(SETTLE_MS);
-            repair.forEachUnlinked(
-                    request.directories(),
-                    (directory, entry, gfid) -> {
-                        if (unlinked.contains(gfid)) {
-                            repair.link(directory, entry, gfid);
-                        }
-                    });
+            synchronized (LINKING) {
+                repair.forEachUnlinked(
+                        request.directories(),
+                        (directory, entry, gfid) -> {
+                            if (unlinked.contains(gfid)) {
+                                repair.link(directory, entry, gfid);
+                            }
+                        });
+            }
         }
         for (Link each : request.links()) {
             files.inDirectory(
@@ -176,6 +181,8 @@ public final class BrickRepair {
             Path temporary = files.root().resolve(".glusterfs/aplomb-" + gfid);
             Files.deleteIfExists(temporary);
             Files.move(Files.createLink(temporary, handle), entry, StandardCopyOption.ATOMIC_MOVE);
+            // If Gluster has just linked the entry itself, rename(2) has left both names.
+            Files.deleteIfExists(temporary);
         } else {
             return;
         }

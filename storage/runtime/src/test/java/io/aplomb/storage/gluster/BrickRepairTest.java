@@ -8,8 +8,13 @@ import io.aplomb.storage.volume.GlusterReply.HealEntry;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +72,19 @@ class BrickRepairTest {
                 .containsExactly(
                         "part", "../../dd/00/dd000000-0000-0000-0000-000000000000/sub", "sub");
         assertThat(repair("/d/file")).isZero();
+    }
+
+    @Test
+    void concurrentRepairs_linkEachFileOnce() throws Exception {
+        sh("for i in $(seq 10 99); do touch sink/d/$i; gfid $i sink/d/$i; done");
+
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Callable<Integer> repair = () -> repair("/d/10");
+            List<Future<Integer>> results = threads.invokeAll(Collections.nCopies(8, repair));
+
+            assertThat(sh("stat -c %h sink/d/*").lines()).containsOnly("2");
+            assertThat(results).extracting(Future::state).containsOnly(Future.State.SUCCESS);
+        }
     }
 
     @Test
