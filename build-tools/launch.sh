@@ -37,6 +37,10 @@ daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:Min
 # reflection through method handles would generate about 100 classes for them.
 status_options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true'
 
+# The commands that copy releases have several requests in progress. These must fit in a survivor space, or they become old
+# objects, and the heap grows with the size of the release.
+copying_options='-Xms40m -Xmn24m -XX:SurvivorRatio=4'
+
 # cache_directory JAR: prints the directory of the jar's start-up caches. JDK 25 would run the classes of a cache that was made
 # from another jar, so the name has a checksum. It covers the jar's index, which is at its end and has the checksum of each entry,
 # and MariaDB's driver, which is beside the jar and on its class path.
@@ -71,7 +75,10 @@ launch() {
     vrrp | mon) ;;
     *) [ ! -f "$caches/command.aot" ] || cache=$caches/command.aot ;;
   esac
-  [ "${1:-}" != status ] || jvm_options="$jvm_options $status_options"
+  case ${1:-} in
+    status) jvm_options="$jvm_options $status_options" ;;
+    plan | apply | machine | rebuild) jvm_options="$jvm_options $copying_options" ;;
+  esac
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

@@ -9,13 +9,13 @@ import io.aplomb.host.time.Loop;
  * grown by a third since the last one. That pauses a daemon for about 0.1 s. Not thread-safe.
  */
 public final class HeapLimiter {
-    private static final long INTERVAL_MS = 5_000;
+    private static final long INTERVAL_MS = 1_000;
 
     /** A heap of this size is not worth a collection. */
     private static final long MIN_LIMIT_BYTES = 32 << 20;
 
     /** A collection in the middle of a large request is repeated after a minute. */
-    private static final int RECHECK_ROUNDS = 12;
+    private static final int RECHECK_ROUNDS = 60;
 
     private long limitBytes = MIN_LIMIT_BYTES;
     private int roundsUntilRecheck;
