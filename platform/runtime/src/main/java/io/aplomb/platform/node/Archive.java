@@ -88,12 +88,6 @@ public final class Archive {
         return counter.count;
     }
 
-    static String digestOfArchive(Path archive) throws IOException {
-        DigestOutputStream out = digesting();
-        Files.copy(archive, out);
-        return text(out);
-    }
-
     private static DigestOutputStream digesting() {
         try {
             return new DigestOutputStream(

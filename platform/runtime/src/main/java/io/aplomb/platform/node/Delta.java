@@ -27,7 +27,7 @@ public final class Delta {
     /** Bounds the time that a machine needs for one copy. */
     private static final long MAX_COPY_BYTES = 32 << 20;
 
-    private static final long REPORT_INTERVAL_MS = 10_000;
+    static final long REPORT_INTERVAL_MS = 10_000;
 
     private final Map<Bytes, Long> baseOffsets = new HashMap<>();
     private final ByteArrayOutputStream index = new ByteArrayOutputStream();

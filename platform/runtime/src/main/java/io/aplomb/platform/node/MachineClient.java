@@ -59,8 +59,10 @@ public record MachineClient(Transport transport, String machine) {
             new Operation<>("platform.begin-upload", UploadStart.class, Bytes.class);
     static final Operation<BaseRange, Empty> APPEND_RANGE =
             Operation.of("platform.append-range", BaseRange.class);
-    static final Operation<UploadEnd, Boolean> END_UPLOAD =
-            new Operation<>("platform.end-upload", UploadEnd.class, Boolean.class);
+    static final Operation<UploadEnd, Empty> END_UPLOAD =
+            Operation.of("platform.end-upload", UploadEnd.class);
+    static final Operation<String, Unpacking.Status> UNPACKING =
+            new Operation<>("platform.unpacking", String.class, Unpacking.Status.class);
     static final Operation<String, Empty> UNPACK = Operation.of("platform.unpack", String.class);
     static final Operation<String[], Empty> PRUNE = Operation.of("platform.prune", String[].class);
     static final Operation<NewAccount, Empty> ACCOUNT =
@@ -217,7 +219,7 @@ public record MachineClient(Transport transport, String machine) {
 
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
     public void upload(Archive.Content archive, Artifact artifact, Consumer<String> progress)
-            throws IOException {
+            throws IOException, InterruptedException {
         new Upload(this, artifact, SystemClock::nowMs).run(archive, progress);
     }
 

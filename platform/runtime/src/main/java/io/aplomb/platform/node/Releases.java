@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,6 +39,8 @@ import java.util.stream.Stream;
  * {@code DIGEST.SERIES.index}.
  */
 final class Releases {
+    static final String CHANGED = "the files have changed while they were being copied";
+
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
 
     private static final int DELETE_LIMIT_S = 120;
@@ -53,6 +56,9 @@ final class Releases {
     private static final int MAX_SINGLE_FLUSHES = 2_000;
 
     private final Path root;
+
+    /** By digest, until the next {@link #prune}. */
+    private final Map<String, Unpacking> unpackings = new ConcurrentHashMap<>();
 
     Releases(Path root) {
         this.root = root;
@@ -73,7 +79,8 @@ final class Releases {
                         MachineClient.APPEND,
                         chunk -> append(chunk.digest(), chunk.offset(), chunk.content().toArray()))
                 .onVoid(MachineClient.APPEND_RANGE, this::appendRange)
-                .on(MachineClient.END_UPLOAD, this::end)
+                .onVoid(MachineClient.END_UPLOAD, this::end)
+                .on(MachineClient.UNPACKING, this::status)
                 .onVoid(MachineClient.UNPACK, this::unpack);
     }
 
@@ -120,20 +127,38 @@ final class Releases {
         }
     }
 
-    /**
-     * Like {@link #unpack}, but keeps the archive as the base. Returns false if its digest is
-     * wrong.
-     */
-    private synchronized boolean end(MachineClient.UploadEnd upload)
+    /** Starts to unpack a complete archive, which then becomes the base. */
+    private synchronized void end(MachineClient.UploadEnd upload) throws IOException {
+        stopUnpacking(upload.digest());
+        Optional<Path> former = base(upload.series());
+        if (former.isPresent()) {
+            delete(index(former.get()));
+            delete(former.get());
+        }
+        unpackings.put(upload.digest(), new Unpacking(input -> unpackAsBase(upload, input)));
+    }
+
+    private Unpacking.Status status(String digest) throws IOException, InterruptedException {
+        Unpacking unpacking = unpackings.get(digest);
+        if (unpacking == null) {
+            throw new IOException("the copy was interrupted; repeat the command");
+        }
+        return unpacking.status();
+    }
+
+    private void stopUnpacking(String digest) throws IOException {
+        Unpacking unpacking = unpackings.get(digest);
+        if (unpacking != null) {
+            unpacking.stop();
+            unpackings.remove(digest);
+        }
+    }
+
+    private boolean unpackAsBase(MachineClient.UploadEnd upload, Unpacking.Input input)
             throws IOException, InterruptedException {
         Path archive = path(upload.digest(), ".archive");
         try {
-            Optional<Path> former = base(upload.series());
-            if (former.isPresent()) {
-                delete(index(former.get()));
-                delete(former.get());
-            }
-            if (!extract(upload.digest())) {
+            if (!extract(upload.digest(), input)) {
                 return false;
             }
             Path base = Files.move(archive, path(upload.digest(), "." + upload.series()));
@@ -149,6 +174,7 @@ final class Releases {
         Path archive = path(digest, ".archive");
         LocalSystem.createRootDirectory(root);
         if (offset == 0) {
+            stopUnpacking(digest);
             AtomicFile.write(archive, bytes, AtomicFile.Mode.PRIVATE, AtomicFile.Option.NO_SYNC);
         } else if (Files.size(archive) == offset) {
             Files.write(archive, bytes, StandardOpenOption.APPEND);
@@ -160,8 +186,8 @@ final class Releases {
     /** Verifies a complete archive, and turns it into the directory of its digest. */
     private synchronized void unpack(String digest) throws IOException, InterruptedException {
         try {
-            if (!extract(digest)) {
-                throw new IOException("the files have changed while they were being copied");
+            if (!extract(digest, file -> new BufferedInputStream(Files.newInputStream(file)))) {
+                throw new IOException(CHANGED);
             }
         } finally {
             delete(path(digest, ".archive"));
@@ -169,17 +195,20 @@ final class Releases {
     }
 
     /** Extracts an archive, or returns false if its digest is wrong. */
-    private boolean extract(String digest) throws IOException, InterruptedException {
+    private boolean extract(String digest, Unpacking.Input input)
+            throws IOException, InterruptedException {
         Path archive = path(digest, ".archive");
         Path partial = path(digest, ".partial");
-        if (!Archive.digestOfArchive(archive).equals(digest)) {
-            return false;
+        try (InputStream in = input.open(archive)) {
+            if (!Archive.digest(in::transferTo).equals(digest)) {
+                return false;
+            }
         }
         delete(partial);
         Files.createDirectory(
                 partial,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(archive))) {
+        try (InputStream in = input.open(archive)) {
             Archive.extract(in, partial);
         }
         flush(partial);
@@ -233,6 +262,9 @@ final class Releases {
     synchronized void prune(Set<String> kept) throws IOException {
         if (!Files.isDirectory(root)) {
             return;
+        }
+        for (String digest : List.copyOf(unpackings.keySet())) {
+            stopUnpacking(digest);
         }
         List<Path> all;
         try (Stream<Path> listing = Files.list(root)) {

@@ -2,11 +2,14 @@ package io.aplomb.platform.node;
 
 import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.Digest;
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.host.time.Poll;
 import io.aplomb.platform.compile.Artifact;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -28,6 +31,9 @@ final class Upload implements Delta.Target {
     /** A busy machine on a local network answers a small request within this time. */
     private static final int DISTANT_MS = 20;
 
+    /** The time for which unpacking may make no progress. The final flush reports none. */
+    private static final Duration STALL_LIMIT = Duration.ofMinutes(10);
+
     private final Transport transport;
     private final String machine;
     private final String digest;
@@ -47,7 +53,8 @@ final class Upload implements Delta.Target {
                 Digest.SHA_256.hex(artifact.reader() + ":" + artifact.source()).substring(0, 16);
     }
 
-    void run(Archive.Content archive, Consumer<String> progress) throws IOException {
+    void run(Archive.Content archive, Consumer<String> progress)
+            throws IOException, InterruptedException {
         long sizeBytes = Archive.sizeBytes(archive);
         Consumer<String> report = text -> progress.accept(machine + ": " + text);
         Optional<Bytes> base =
@@ -58,15 +65,41 @@ final class Upload implements Delta.Target {
         sendPending();
         if (base.isEmpty()) {
             transport.run(machine, MachineClient.UNPACK, digest);
-        } else if (!transport.call(
-                machine,
-                MachineClient.END_UPLOAD,
-                new MachineClient.UploadEnd(digest, series, Bytes.of(index)))) {
+        } else if (!unpack(index, sizeBytes, report)) {
             report.accept("the copy differs from the plan; sending all files");
             offset = 0;
-            byte[] _ = new Delta(new byte[0], this, sizeBytes, report).send(archive);
+            index = new Delta(new byte[0], this, sizeBytes, report).send(archive);
             sendPending();
-            transport.run(machine, MachineClient.UNPACK, digest);
+            if (!unpack(index, sizeBytes, report)) {
+                throw new IOException(Releases.CHANGED);
+            }
+        }
+    }
+
+    /** Has the machine unpack the archive, and returns false if its digest is wrong. */
+    private boolean unpack(byte[] index, long sizeBytes, Consumer<String> report)
+            throws IOException, InterruptedException {
+        transport.run(
+                machine,
+                MachineClient.END_UPLOAD,
+                new MachineClient.UploadEnd(digest, series, Bytes.of(index)));
+        long startMs = nowMs.getAsLong();
+        long reportedMs = startMs;
+        Poll poll = new Poll(STALL_LIMIT);
+        while (true) {
+            Unpacking.Status status = transport.call(machine, MachineClient.UNPACKING, digest);
+            if (status.state() != Unpacking.State.RUNNING) {
+                return status.state() == Unpacking.State.COMPLETE;
+            }
+            if (nowMs.getAsLong() - reportedMs >= Delta.REPORT_INTERVAL_MS) {
+                reportedMs = nowMs.getAsLong();
+                report.accept(
+                        "unpacking: "
+                                + Amounts.progress(
+                                        status.doneBytes(), sizeBytes, reportedMs - startMs));
+            }
+            poll.progress(Long.toString(status.doneBytes()));
+            poll.pauseOrFail(machine + " makes no progress in unpacking the copy; check its disk");
         }
     }
 

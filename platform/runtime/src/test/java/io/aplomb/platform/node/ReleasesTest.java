@@ -19,7 +19,6 @@ import io.aplomb.testkit.SystemTest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -44,7 +43,7 @@ class ReleasesTest {
     private long sentChars;
 
     @BeforeEach
-    void createApplication() throws IOException {
+    void createApplication() throws Exception {
         source = Files.createDirectories(directory.resolve("app/lib")).resolve("..").normalize();
         Files.setPosixFilePermissions(
                 Files.writeString(source.resolve("run"), "#!/bin/sh\n"),
@@ -69,11 +68,11 @@ class ReleasesTest {
         return new SourceTree(path, String.valueOf(path.getFileName()), true);
     }
 
-    private static String digest(Path path) throws IOException {
+    private static String digest(Path path) throws Exception {
         return Archive.digest(tree(path), READER);
     }
 
-    private void upload(Path path, String digest) throws IOException {
+    private void upload(Path path, String digest) throws Exception {
         client.upload(
                 Archive.of(tree(path), READER),
                 new Artifact("app", READER, digest, "app", true),
@@ -83,7 +82,7 @@ class ReleasesTest {
     /**
      * Uploads 4 MiB of constant data between two texts, compares the copy, and returns its digest.
      */
-    private String uploadLarge(String text) throws IOException {
+    private String uploadLarge(String text) throws Exception {
         byte[] large = new byte[4 << 20];
         new Random(2).nextBytes(large);
         Files.write(source.resolve("lib/large"), large);
@@ -97,7 +96,7 @@ class ReleasesTest {
     }
 
     @Test
-    void upload_ofAChangedRelease_sendsTheChanges_andKeepsOneBase() throws IOException {
+    void upload_ofAChangedRelease_sendsTheChanges_andKeepsOneBase() throws Exception {
         String first = uploadLarge("one");
         assertThat(sentChars).isGreaterThan(4 << 20);
         releases.prune(Set.of(first));
@@ -112,7 +111,7 @@ class ReleasesTest {
     }
 
     @Test
-    void upload_withADamagedBase_sendsEverything() throws IOException {
+    void upload_withADamagedBase_sendsEverything() throws Exception {
         uploadLarge("one");
         Path base = FileTrees.children(root).get(1);
         assertThat(mode(base)).isEqualTo("rw-------");
@@ -131,12 +130,12 @@ class ReleasesTest {
                 .hasMessageContainingAll(root.toString(), "are needed");
     }
 
-    private static String mode(Path path) throws IOException {
+    private static String mode(Path path) throws Exception {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test
-    void copy_isClosedToOtherAccounts_alsoOnItsWay() throws IOException {
+    void copy_isClosedToOtherAccounts_alsoOnItsWay() throws Exception {
         String digest = digest(source);
         releases.append(digest, 0, new byte[1]);
         assertThat(mode(root.resolve(digest + ".archive"))).isEqualTo("rw-------");
@@ -151,8 +150,7 @@ class ReleasesTest {
 
     @Test
     @SystemTest
-    void certificate_withoutTheAccountOfTheDataPlane_isClosedToTheGroupOfNobody()
-            throws IOException {
+    void certificate_withoutTheAccountOfTheDataPlane_isClosedToTheGroupOfNobody() throws Exception {
         RequiredPrivileges.root();
         SourceTree key = tree(source.resolve("run"));
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
@@ -169,7 +167,7 @@ class ReleasesTest {
     }
 
     @Test
-    void links_stayLinks_andTheirTargetsAreNotRead() throws IOException {
+    void links_stayLinks_andTheirTargetsAreNotRead() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), "first");
         Files.createSymbolicLink(source.resolve("lib/inside"), Path.of("../run"));
         Files.createSymbolicLink(source.resolve("lib/absolute"), source.resolve("run"));
@@ -189,14 +187,14 @@ class ReleasesTest {
     }
 
     @Test
-    void relativeLinkOutOfTheDirectory_isRefusedByName() throws IOException {
+    void relativeLinkOutOfTheDirectory_isRefusedByName() throws Exception {
         Files.createSymbolicLink(source.resolve("lib/up"), Path.of("../../secret"));
 
         assertThatThrownBy(() -> digest(source)).hasMessageContainingAll("lib/up", "leads out of");
     }
 
     @Test
-    void linkOnTheWayToTheDirectory_isNotFollowed() throws IOException {
+    void linkOnTheWayToTheDirectory_isNotFollowed() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("link"), source);
 
         assertThatThrownBy(() -> digest(link)).hasMessageContaining("is a symbolic link");
@@ -205,7 +203,7 @@ class ReleasesTest {
     }
 
     @Test
-    void upload_arrivesWhole_withItsProgramsExecutable() throws IOException {
+    void upload_arrivesWhole_withItsProgramsExecutable() throws Exception {
         String digest = digest(source);
 
         upload(source, digest);
@@ -220,7 +218,7 @@ class ReleasesTest {
     }
 
     @Test
-    void digest_followsTheContents_notTheTimes() throws IOException {
+    void digest_followsTheContents_notTheTimes() throws Exception {
         String digest = digest(source);
 
         Files.setLastModifiedTime(source.resolve("run"), FileTime.fromMillis(0));
@@ -231,7 +229,7 @@ class ReleasesTest {
     }
 
     @Test
-    void filesThatChangeAfterThePlan_areRefused() throws IOException {
+    void filesThatChangeAfterThePlan_areRefused() throws Exception {
         String digest = digest(source);
         Files.writeString(source.resolve("run"), "other");
 
@@ -240,7 +238,7 @@ class ReleasesTest {
     }
 
     @Test
-    void prune_keepsTheNamedReleasesAndForeignFiles() throws IOException {
+    void prune_keepsTheNamedReleasesAndForeignFiles() throws Exception {
         String kept = digest(source.resolve("run"));
         upload(source.resolve("run"), kept);
         upload(source, digest(source));
@@ -253,7 +251,7 @@ class ReleasesTest {
     }
 
     @Test
-    void pathsOutsideTheDirectory_areRefused() throws IOException {
+    void pathsOutsideTheDirectory_areRefused() throws Exception {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         new DataOutputStream(archive).writeUTF(READER);
         archive.write('d');

@@ -1,14 +1,17 @@
 package io.aplomb.platform.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.aplomb.base.Bytes;
 import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.platform.NodeClient;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
-import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +31,7 @@ class UploadTest {
 
     /** {@code MachineConnectionTest} covers the connection from the daemon to the machine. */
     @Test
-    void upload_of100Megabytes_opensOneConnection() throws IOException {
+    void upload_of100Megabytes_opensOneConnection() throws Exception {
         Set<Thread> connections = ConcurrentHashMap.newKeySet(); // each has a thread of its own
         List<String> lines = new ArrayList<>();
         AtomicLong receivedBytes = new AtomicLong();
@@ -66,7 +69,52 @@ class UploadTest {
     }
 
     @Test
-    void upload_toADistantMachine_takesFewRequests() throws IOException {
+    void upload_whoseUnpackingTakesMinutes_showsTheTimeLeft() throws Exception {
+        AtomicLong minutes = new AtomicLong();
+        List<String> lines = new ArrayList<>();
+        Operations machine =
+                new Operations()
+                        .on(MachineClient.BEGIN_UPLOAD, _ -> Bytes.EMPTY)
+                        .onVoid(MachineClient.APPEND, _ -> {})
+                        .onVoid(MachineClient.END_UPLOAD, _ -> {})
+                        .on(
+                                MachineClient.UNPACKING,
+                                _ ->
+                                        new Unpacking.Status(
+                                                minutes.incrementAndGet() < 5
+                                                        ? Unpacking.State.RUNNING
+                                                        : Unpacking.State.COMPLETE,
+                                                minutes.get() * MEBIBYTE));
+
+        new Upload(
+                        new MachineClient(machine.local(), "n2"),
+                        new Artifact("app", "root", "digest", "app", true),
+                        () -> minutes.get() * 60_000)
+                .run(out -> out.write(new byte[5 * MEBIBYTE]), lines::add);
+
+        assertThat(lines)
+                .filteredOn(line -> line.matches("n2: unpacking: .* of 5.* left"))
+                .hasSize(4);
+    }
+
+    @Test
+    void unpacking_thatIsStopped_endsWithAFailure() throws Exception {
+        Unpacking unpacking =
+                new Unpacking(
+                        input -> {
+                            try (InputStream endless = input.open(Path.of("/dev/zero"))) {
+                                return endless.transferTo(OutputStream.nullOutputStream()) > 0;
+                            }
+                        });
+        assertThat(unpacking.status().state()).isEqualTo(Unpacking.State.RUNNING);
+
+        unpacking.stop();
+
+        assertThatIOException().isThrownBy(unpacking::status);
+    }
+
+    @Test
+    void upload_toADistantMachine_takesFewRequests() throws Exception {
         List<Integer> sizes = new ArrayList<>();
         Operations machine =
                 new Operations()
