@@ -33,8 +33,12 @@ final class Follower {
      *
      * @param oldestSegment the name of the first segment that it still has, without the timeline
      */
-    private record Source(
-            Lsn end, TimelineHistory history, long segmentBytes, String oldestSegment) {}
+    record Source(Lsn end, TimelineHistory history, long segmentBytes, String oldestSegment) {
+        /** Returns whether the log from a position on has not been recycled. */
+        boolean has(Lsn position) {
+            return position.segment(segmentBytes).compareTo(oldestSegment) >= 0;
+        }
+    }
 
     private final Environment environment;
     private final Instance instance;
@@ -128,7 +132,7 @@ final class Follower {
         TimelineHistory own = new TimelineHistory(timeline, instance.data().history(timeline));
         switch (source.history().relationOf(own, end, source.end())) {
             case TimelineHistory.Prefix _ -> {
-                if (end.segment(source.segmentBytes()).compareTo(source.oldestSegment()) < 0) {
+                if (!source.has(end)) {
                     LOG.warn("the primary no longer has the log from {}; cloning it", end);
                     rebuild.cloneIfRoom(false);
                 } else {
@@ -142,7 +146,7 @@ final class Follower {
             case TimelineHistory.Forked(Lsn fork) -> {
                 // pg_rewind reads the primary's timeline from its last checkpoint.
                 primary.rowsWithin(Duration.ofHours(1), "SELECT aplomb.checkpoint()");
-                rebuild.rewind(timeline, fork, end, source.segmentBytes());
+                rebuild.rewind(timeline, fork, end, source(primary));
             }
             case TimelineHistory.Unrelated _ -> rebuild.cloneIfRoom(true);
         }

@@ -48,25 +48,30 @@ final class Rebuild {
     }
 
     /** Saves the WAL after the fork, and rewinds. If that is impossible, it clones. */
-    void rewind(int timeline, Lsn fork, Lsn end, long segmentBytes)
+    void rewind(int timeline, Lsn fork, Lsn end, Follower.Source source)
             throws IOException, InterruptedException {
         environment.rebuilding();
         instance.stop();
         Path saved = installation.sibling("diverged-" + STAMP.format(Instant.now()));
         try {
-            saveDivergedLog(saved, timeline, fork, end, segmentBytes);
+            saveDivergedLog(saved, timeline, fork, end, source.segmentBytes());
         } catch (IOException failed) {
             run("rm", "-rf", "--", saved.toString()); // the next attempt needs the space
             throw failed;
         }
-        if (installation.hasProgram("pg_rewind")) {
+        if (!source.has(fork)) {
+            LOG.warn("the primary no longer has the log from {}; cloning it", fork);
+        } else if (installation.hasProgram("pg_rewind")) {
             account.write(instance.incompleteMarker(), "");
             try {
                 environment.progress("rewinding to " + fork);
+                RewindLog log = new RewindLog(instance, fork, source.segmentBytes());
+                log.keep();
                 runWithPassword(
                         installation.program("pg_rewind"),
                         "--target-pgdata=" + installation.data(),
                         "--source-server=dbname=postgres " + upstream.connection());
+                log.restore(source.end());
                 startAttached();
                 return;
             } catch (IOException failed) {
@@ -188,6 +193,7 @@ final class Rebuild {
         account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
         Path copy = installation.sibling("aplomb-clone");
         removeCopy(copy, layout);
+        run("rm", "-rf", "--", installation.sibling(RewindLog.DIRECTORY).toString());
         long totalBytes = primaryBytes();
         if (!instance.data().identity().equals(environment.identity())) {
             // The other checks measure the local data, which a new member lacks.

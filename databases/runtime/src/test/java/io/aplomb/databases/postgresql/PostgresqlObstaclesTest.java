@@ -45,11 +45,12 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests what can obstruct the archive, a clone or a switchover of two real servers. The handover
- * comes last.
+ * Tests what can obstruct the archive, a rewind, a clone or a switchover of two real servers. The
+ * handover comes last.
  */
 @SystemTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -74,6 +75,7 @@ final class PostgresqlObstaclesTest {
     private Node primary;
     private Node replica;
     private Account account;
+    private long epoch = 1;
 
     @BeforeAll
     void createSet(@TempDir Path directory) throws Exception {
@@ -122,7 +124,8 @@ final class PostgresqlObstaclesTest {
     }
 
     private void follow(Member.Request request) throws Exception {
-        replica.server().follow(new Step.Follow("n1", 1, false, request));
+        replica.server()
+                .follow(new Step.Follow(primary.environment().node(), epoch, false, request));
     }
 
     private void shell(Node node, String script) throws Exception {
@@ -258,6 +261,66 @@ final class PostgresqlObstaclesTest {
                             .equals("t");
                 },
                 () -> expected);
+    }
+
+    @Test
+    @Timeout(300)
+    void checkpointsOfANewPrimary_recycleTheLog_andTheFormerOneStillRejoins() throws Exception {
+        Object directory = Files.getAttribute(primary.data(), "unix:ino");
+        checkpointAcrossSegments();
+        failOverAndRejoin(0);
+        assertThat(Files.getAttribute(replica.data(), "unix:ino"))
+                .as("rewound")
+                .isEqualTo(directory);
+
+        directory = Files.getAttribute(primary.data(), "unix:ino");
+        failOverAndRejoin(3);
+        assertThat(Files.getAttribute(replica.data(), "unix:ino"))
+                .as("cloned")
+                .isNotEqualTo(directory);
+    }
+
+    /** Makes a checkpoint that ends some segments after its start, as on a busy server. */
+    private void checkpointAcrossSegments() throws Exception {
+        primary.query("CREATE TABLE public.common AS SELECT generate_series(1, 50000)");
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Future<String> spread =
+                    threads.submit(() -> primary.query("SELECT pg_backup_start('test')"));
+            String writing =
+                    "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'CheckpointWriteDelay'";
+            Polling.await("the checkpoint", () -> primary.query(writing).equals("1"), () -> "");
+            writeSegments(3);
+            primary.query("ALTER SYSTEM SET checkpoint_completion_target = 0");
+            primary.query("SELECT pg_reload_conf()");
+            spread.get();
+        }
+    }
+
+    /** Exchanges the roles. The new primary lacks a write, and keeps only its current segment. */
+    private void failOverAndRejoin(int laterSegments) throws Exception {
+        String replayed =
+                "SELECT pg_last_wal_replay_lsn() >= '%s'"
+                        .formatted(primary.query("SELECT pg_current_wal_flush_lsn()"));
+        Polling.await("the replay", () -> replica.query(replayed).equals("t"), () -> "");
+        Position end = replica.server().freeze();
+        primary.query("SET synchronous_commit = local; DELETE FROM public.common");
+        primary.server().kill();
+        Node former = primary;
+        primary = replica;
+        replica = former;
+        primary.server().promote(++epoch, Quorum.NONE, end);
+        primary.query("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots");
+        primary.query("ALTER SYSTEM SET wal_keep_size = 0");
+        primary.query("SELECT pg_reload_conf()");
+        writeSegments(laterSegments);
+        primary.query("CHECKPOINT");
+        primary.query("ALTER SYSTEM RESET wal_keep_size");
+        primary.query("SELECT pg_reload_conf()");
+
+        follow(Member.Request.NONE);
+
+        assertThat(replica.query("SELECT count(*) FROM public.common")).isEqualTo("50000");
+        assertThat(replica.instance().installation().sibling("aplomb-wal")).doesNotExist();
     }
 
     @Test
