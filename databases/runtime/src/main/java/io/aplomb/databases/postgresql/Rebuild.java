@@ -61,6 +61,8 @@ final class Rebuild {
         }
         if (!source.has(fork)) {
             LOG.warn("the primary no longer has the log from {}; cloning it", fork);
+            // If the clone fails, the next attempt must not save the diverged writes again.
+            account.write(instance.incompleteMarker(), "");
         } else if (installation.hasProgram("pg_rewind")) {
             account.write(instance.incompleteMarker(), "");
             try {
@@ -187,13 +189,13 @@ final class Rebuild {
      * @param diverged whether the local data has writes that the primary lacks, and must be kept
      */
     void cloneData(boolean diverged) throws IOException, InterruptedException {
+        run("rm", "-rf", "--", installation.sibling(RewindLog.DIRECTORY).toString());
         CloneLayout layout = layout();
         environment.rebuilding();
         instance.stop();
         account.createDirectory(Objects.requireNonNull(installation.data().getParent()));
         Path copy = installation.sibling("aplomb-clone");
         removeCopy(copy, layout);
-        run("rm", "-rf", "--", installation.sibling(RewindLog.DIRECTORY).toString());
         long totalBytes = primaryBytes();
         if (!instance.data().identity().equals(environment.identity())) {
             // The other checks measure the local data, which a new member lacks.

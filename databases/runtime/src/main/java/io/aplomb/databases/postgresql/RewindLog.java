@@ -24,11 +24,16 @@ record RewindLog(Instance instance, Lsn fork, long segmentBytes) {
     private static final Pattern START =
             Pattern.compile("START WAL LOCATION: (\\p{XDigit}+/\\p{XDigit}+)");
 
-    /** Links the segments that the input names, or copies them from another file system. */
+    /**
+     * Links the segments that the input names, or copies them from another file system. Without
+     * room for them, it keeps none, since the primary may still have them.
+     */
     private static final String KEEP =
             """
             rm -rf -- "$2"; mkdir -m 700 -- "$2"; cd "$1"
-            while read -r name; do ln -- "$name" "$2" 2>/dev/null || cp -- "$name" "$2"; done
+            for name in $(cat); do
+              ln -- "$name" "$2" || cp -- "$name" "$2" || { rm -f -- "$2"/*; break; }
+            done
             """;
 
     /** pg_rewind truncates a segment that the primary recycles while it is being copied. */
