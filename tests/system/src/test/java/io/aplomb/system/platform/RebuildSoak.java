@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs two sections of the operations guide on a lab of their own. A single server becomes a
- * platform, in the directories of Debian's packages and with its own certificate. The last chapter
- * of {@link FirstYearSoak} follows. The system property {@code engine} can be {@code mariadb}. With
- * {@code commands=true}, the replica set and the volume are made by their own commands, and then
- * adopted.
+ * Runs three sections of the operations guide on a lab of their own. A single server becomes a
+ * platform, in the directories of Debian's packages and with its own certificate. A deleted table
+ * and a deleted directory are restored. The last chapter of {@link FirstYearSoak} follows. The
+ * system property {@code engine} can be {@code mariadb}. With {@code commands=true}, the replica
+ * set and the volume are made by their own commands, and then adopted.
  */
 @SystemTest
 @Timeout(1800)
@@ -78,6 +78,7 @@ class RebuildSoak {
                     RebuildChapter.backups(directory),
                     StandardOpenOption.APPEND);
             lab.must(lab.on("node1", "aplomb apply"));
+            restoreDeletedData(lab);
             RebuildChapter chapter = new RebuildChapter(lab, directory);
             chapter.markTime();
             chapter.run();
@@ -87,6 +88,29 @@ class RebuildSoak {
         } finally {
             lab.printLogsAndRemove();
         }
+    }
+
+    private static void restoreDeletedData(PlatformLab lab) throws Exception {
+        String inFiles = "cd /srv/documents/web; ";
+        lab.must(lab.on("node1", sql("CREATE TABLE visits AS SELECT 7 AS n")));
+        lab.must(
+                lab.on(
+                        "node1",
+                        inFiles + "mkdir photos; echo old >photos/1; aplomb backup run files"));
+        String time = lab.must("sleep 1; date -u +%FT%TZ").strip();
+        lab.must(lab.on("node1", sql("DELETE FROM visits; CREATE TABLE later AS SELECT 8 AS n")));
+        lab.must(lab.on("node1", inFiles + "rm photos/1; echo new >photos/2"));
+
+        lab.must(
+                lab.on(
+                        "node1",
+                        FirstYearSoak.guide("Data was deleted", 0)
+                                .replaceAll("--time \\S+", "--time " + time)));
+
+        assertThat(lab.must(lab.on("node1", sql("SELECT visits.n * later.n FROM visits, later"))))
+                .startsWith("56");
+        assertThat(lab.must(lab.on("node2", inFiles + "cat photos/*")).lines())
+                .containsExactly("old", "new");
     }
 
     private static void adopt(PlatformLab lab) throws Exception {
