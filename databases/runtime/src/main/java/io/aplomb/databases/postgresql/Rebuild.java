@@ -189,7 +189,11 @@ final class Rebuild {
      * @param diverged whether the local data has writes that the primary lacks, and must be kept
      */
     void cloneData(boolean diverged) throws IOException, InterruptedException {
-        run("rm", "-rf", "--", installation.sibling(RewindLog.DIRECTORY).toString());
+        Path keptLog = installation.sibling(RewindLog.DIRECTORY);
+        // The directory of a new member may still be closed to the account.
+        if (Files.exists(keptLog)) {
+            run("rm", "-rf", "--", keptLog.toString());
+        }
         CloneLayout layout = layout();
         environment.rebuilding();
         instance.stop();
