@@ -439,7 +439,7 @@ class GaleraSoak {
             connection.setAutoCommit(false);
             statement.execute("INSERT INTO writes VALUES (-1)");
             assertThat(lab.tryDb(lab.switchover() + " --drain 1").text())
-                    .contains("transactions were did not end");
+                    .contains("transaction(s) did not end");
             lab.db(lab.switchover() + " --drain 1 --cut");
             assertThatThrownBy(connection::commit).isInstanceOf(SQLException.class);
         }

@@ -54,6 +54,10 @@ class FirstYearSoak {
             files: {on: [node1, node2], disk: /srv, root-disk: true, mount: /srv/documents}
             """
                     .formatted(ENGINE);
+
+    /** The verdict is WARNING until a late chapter exports the key of the backups. */
+    private static final String STATUS = "aplomb status --full || test $? -eq 1";
+
     private static final Pattern BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
     private Path directory;
@@ -197,7 +201,8 @@ class FirstYearSoak {
                                     lab.must(
                                             lab.on(
                                                     "node1",
-                                                    "gluster pool list; gluster volume status files clients; aplomb status --full; test $? -le 1")))
+                                                    "gluster pool list; gluster volume status files clients; "
+                                                            + STATUS)))
                             .doesNotContain("192.0.2.12");
                     lab.must("aplomb lab kill node2");
                 });
@@ -349,7 +354,7 @@ class FirstYearSoak {
                     lab.must(lab.on("node1", remove));
                 });
         assertComplete("node1", "node2");
-        assertThat(lab.must(lab.on("node1", "aplomb status --full; gluster pool list")))
+        assertThat(lab.must(lab.on("node1", STATUS + "; gluster pool list")))
                 .doesNotContain("node4", "192.0.2.14");
     }
 

@@ -100,7 +100,8 @@ class PlatformFileSoak {
 
         assertThat(play(blocks.get(0)))
                 .contains("web is at http://192.0.2.100/", "Visits: 1", "No changes")
-                .doesNotContain("Warning");
+                .contains("Warnings:\n  no alert reports an outage")
+                .doesNotContain("Warning:");
         assertThat(lab.underLoad("http://192.0.2.100/", () -> play(blocks.get(1))))
                 .contains("drain, update and check web-node2-8080", "Bonjour from node");
         // The lab stays up for its logs.
