@@ -140,7 +140,9 @@ final class CommandLineProgram {
             return foreign("pcs", all);
         }
         int index = commandIndex(arguments);
-        if (index < 0 || isStatusOfThisNode(all) || !Invocation.supports(arguments[index])) {
+        if (index < 0
+                || isStatusOfThisNode(all)
+                || !Invocation.supports(all.subList(index, all.size()))) {
             return parse(all);
         }
         return new TargetDispatch(

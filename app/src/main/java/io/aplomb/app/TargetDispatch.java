@@ -21,7 +21,7 @@ record TargetDispatch(
         ToIntFunction<List<String>> parser,
         PrintStream out,
         PrintStream err) {
-    /** Runs a command that {@link Invocation#supports}, and returns its exit code. */
+    /** Runs a command that {@link Invocation#supports(List)}, and returns its exit code. */
     int run(List<String> line) {
         try {
             Invocation invocation = Invocation.of(line);

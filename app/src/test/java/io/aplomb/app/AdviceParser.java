@@ -57,7 +57,7 @@ final class AdviceParser {
         }
         try {
             arguments =
-                    Invocation.supports(arguments.getFirst())
+                    Invocation.supports(arguments)
                             ? Invocation.of(arguments).localArguments()
                             : arguments;
             return ofCommand(

@@ -46,6 +46,14 @@ public record Invocation(
                     "app", "status", "top", "logs", "doctor", "report", "db", "volume", "mirror",
                     "backup", "site", "secret", "console");
 
+    /** The commands of pcs that the status advises, which must work where the status does. */
+    private static final Map<String, Set<String>> ADVISED =
+            Map.of(
+                    "pcs", Set.of("status"),
+                    "cluster", Set.of("start"),
+                    "node", Set.of("unstandby", "unmaintenance"),
+                    "resource", Set.of("cleanup", "enable", "manage"));
+
     private static final String END_OF_OPTIONS = "--";
 
     /** Copies the list. */
@@ -58,8 +66,17 @@ public record Invocation(
         return READING_THE_FILE.contains(command) || OTHERS.contains(command);
     }
 
+    /** Returns whether a command line, which begins with its command, acts on a platform. */
+    public static boolean supports(List<String> line) {
+        // With -f, a command of pcs acts on a local file.
+        return supports(line.getFirst())
+                || (line.size() > 1
+                        && ADVISED.getOrDefault(line.getFirst(), Set.of()).contains(line.get(1))
+                        && line.stream().noneMatch(word -> word.startsWith("-f")));
+    }
+
     /**
-     * Divides a command line that begins with a command that this class {@link #supports}.
+     * Divides a command line that this class {@linkplain #supports(List) supports}.
      *
      * @throws IOException if an option lacks its value, or the file is named twice
      */
@@ -97,7 +114,7 @@ public record Invocation(
 
     /** The command {@code volume} has an option {@code --on} of its own. */
     private static boolean takesOn(String command) {
-        return OTHERS.contains(command) && !command.equals("volume");
+        return !READING_THE_FILE.contains(command) && !command.equals("volume");
     }
 
     /** Removes an option from a list, and returns its value. */

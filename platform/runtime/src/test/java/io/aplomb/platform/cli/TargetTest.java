@@ -56,6 +56,8 @@ class TargetTest {
         "laptop, rebuild --key key, SSH",
         "laptop, doctor --lang fr --json, SSH",
         "laptop, app run web -- ls --lab --help, SSH",
+        "laptop, node unstandby n2, SSH",
+        "n1, resource cleanup web, HERE",
         "laptop, status --lab, LAB",
         "laptop, status --state /srv/state, HERE",
         "laptop, db, HERE",
@@ -75,6 +77,18 @@ class TargetTest {
     void target_besideThePlatformFile(String machine, String line, Target expected)
             throws IOException {
         assertThat(target(machine, line)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "resource cleanup web, true",
+        "cluster start n2, true",
+        "resource enable web -f cib.xml, false",
+        "cluster destroy, false",
+        "node, false"
+    })
+    void commandOfPcs_hasATarget_onlyIfTheStatusAdvisesIt(String line, boolean expected) {
+        assertThat(Invocation.supports(List.of(line.split(" ", -1)))).isEqualTo(expected);
     }
 
     @Test

@@ -37,6 +37,7 @@ record LaptopSteps(PlatformLab lab, Path directory) {
                         "Running on n2 of separation",
                         "separation is serving",
                         "application payroll");
+        assertThat(lab.must(onLaptop("aplomb pcs status"))).contains("Online: [ n1 n2 ]");
         assertThat(lab.must(onLaptop("aplomb apply"))).contains("No changes");
         assertThat(
                         lab.must(
