@@ -55,7 +55,7 @@ use_root() {
   mkdir -p "$base.new"
   unshare -m debootstrap --variant=minbase --include="systemd,systemd-sysv,dbus,iproute2,procps,$2" $suite "$base.new" >/dev/null
   printf '#!/bin/sh\nexit 101\n' | install /dev/stdin "$base.new/usr/sbin/policy-rc.d"
-  DEBIAN_FRONTEND=noninteractive unshare --fork --pid --mount chroot "$base.new" sh -ec "mount -t proc proc /proc; ${3:-}" >/dev/null
+  TMPDIR=/tmp DEBIAN_FRONTEND=noninteractive unshare --fork --pid --mount chroot "$base.new" sh -ec "mount -t proc proc /proc; ${3:-}" >/dev/null
   rm "$base.new/usr/sbin/policy-rc.d"
   mv "$base.new" "$base"
 }
