@@ -36,16 +36,33 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that this build reads the store of a platform's witness in the formats of release 1.0. See
- * docs/internals/formats.md.
+ * Tests that this build reads the store of a platform's witness in the formats of each cluster
+ * version. See docs/internals/formats.md.
  */
 @Timeout(300)
 @RunsConcurrently
+@ParameterizedClass
+@CsvSource({"1.0.tar.gz, 2, node1, 1", "version-3.tar.gz, 3, node2, 2"})
 class RecordedStoreTest {
-    private static final Path ARCHIVE =
-            ProjectDirectory.root().resolve("tests/system/src/test/stores/1.0.tar.gz");
+    private static final Path STORES =
+            ProjectDirectory.root().resolve("tests/system/src/test/stores");
+
+    @Parameter(0)
+    String archive;
+
+    @Parameter(1)
+    int clusterVersion;
+
+    @Parameter(2)
+    String primary;
+
+    @Parameter(3)
+    long epoch;
 
     @TempDir private Path directory;
     private StoreSettings settings;
@@ -54,7 +71,12 @@ class RecordedStoreTest {
     @BeforeEach
     void unpack() throws Exception {
         SystemPrograms.run(
-                "tar", "--no-same-owner", "-C", directory.toString(), "-xzf", ARCHIVE.toString());
+                "tar",
+                "--no-same-owner",
+                "-C",
+                directory.toString(),
+                "-xzf",
+                STORES.resolve(archive).toString());
         Membership membership = new NodeFiles(directory).membership().orElseThrow();
         Path store = directory.resolve("store");
         StoreIdentity identity = Store.identity(store).orElseThrow();
@@ -93,7 +115,7 @@ class RecordedStoreTest {
         assertThat(replica.restored).isTrue();
         assertThat(replica.hasApplied).isTrue();
         assertThat(state.membership().cluster()).isEqualTo("portal");
-        assertThat(state.clusterVersion().number()).isEqualTo(2);
+        assertThat(state.clusterVersion().number()).isEqualTo(clusterVersion);
         assertThat(state.configuration().childOrEmpty("resources").children())
                 .extracting(resource -> resource.id())
                 .contains("entry-address", "web-node1-8080", "web-node2-8080");
@@ -104,8 +126,8 @@ class RecordedStoreTest {
                 ValueType.of("Database", ReplicaSetCodec::encode, ReplicaSetCodec::decode)
                         .read(state, "database")
                         .orElseThrow();
-        assertThat(set.primary()).isEqualTo("node1");
-        assertThat(set.epoch()).isEqualTo(1);
+        assertThat(set.primary()).isEqualTo(primary);
+        assertThat(set.epoch()).isEqualTo(epoch);
         Journal journal =
                 ValueType.of("platform", JournalCodec::encode, JournalCodec::decode)
                         .read(state, "journal")
@@ -114,7 +136,7 @@ class RecordedStoreTest {
         assertThat(ValueType.of("releases", History::encode, History::decode).readAll(state))
                 .flatExtracting(History::releases)
                 .extracting(History.Release::application)
-                .containsExactly("web");
+                .containsOnly("web");
     }
 
     /** The state machine of a node, without the rest of the node. */
