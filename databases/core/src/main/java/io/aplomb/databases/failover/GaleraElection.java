@@ -68,7 +68,7 @@ final class GaleraElection implements Candidates {
                 || isFrozen(node)
                 || node.equals(set.primary())
                 || outranked
-                || isHeldOff()) {
+                || isHeldOff(Kind.FAILOVER)) {
             return set;
         }
         ReplicaSet reduced =
@@ -106,7 +106,7 @@ final class GaleraElection implements Candidates {
             return forced(phase.preferred());
         }
         return safeNodes()
-                .filter(_ -> !isHeldOff())
+                .filter(_ -> !isHeldOff(Kind.BOOTSTRAP))
                 .max(preference())
                 .map(winner -> elected(winner.node()))
                 .orElse(set);
@@ -210,10 +210,11 @@ final class GaleraElection implements Candidates {
                 .thenComparing(each -> each.node().equals(set.primary()));
     }
 
-    private boolean isHeldOff() {
-        long recent =
-                Election.recent(set, Kind.FAILOVER, nowMs)
-                        + Election.recent(set, Kind.BOOTSTRAP, nowMs);
+    /**
+     * Each kind has its own count, so that failovers do not delay the start after a power failure.
+     */
+    private boolean isHeldOff(Kind kind) {
+        long recent = Election.recent(set, kind, nowMs);
         return phase.cause() == Phase.Cause.FAILURE
                 && recent >= set.settings().number(Option.MAX_FAILOVERS)
                 && ageMs < Election.HOLD_OFF_MS;
@@ -256,7 +257,7 @@ final class GaleraElection implements Candidates {
         List<String> lines = new ArrayList<>(positions());
         if (isSafe("")) {
             lines.add(
-                    isHeldOff()
+                    isHeldOff(unreported().isEmpty() ? Kind.BOOTSTRAP : Kind.FAILOVER)
                             ? "There were too many failovers in ten minutes, so this one waits %d s."
                                     .formatted(Election.HOLD_OFF_MS / 1000)
                             : "A server of the primary component is about to take over.");

@@ -306,10 +306,21 @@ class GaleraTest {
     }
 
     @Test
-    void bootstrap_afterTooManyFailoversAndBootstraps_waitsUntilItIsRequested()
-            throws RefusedException {
+    void bootstrap_afterManyFailovers_doesNotWait() throws RefusedException {
         for (int i = 0; i < set.settings().number(Option.MAX_FAILOVERS); i++) {
-            set = set.withEvent(0, i % 2 == 0 ? Kind.FAILOVER : Kind.BOOTSTRAP, "a", "");
+            set = set.withEvent(0, Kind.FAILOVER, "a", "");
+        }
+        report("a", 7);
+        report("b", 7);
+        report("c", 7);
+
+        assertThat(set.epoch()).isEqualTo(2);
+    }
+
+    @Test
+    void bootstrap_afterTooManyBootstraps_waitsUntilItIsRequested() throws RefusedException {
+        for (int i = 0; i < set.settings().number(Option.MAX_FAILOVERS); i++) {
+            set = set.withEvent(0, Kind.BOOTSTRAP, "a", "");
         }
         report("a", 7);
         report("b", 7);
