@@ -207,6 +207,12 @@ public sealed interface ClusterChange {
         public List<List<String>> commands() {
             return command("resource", "restart", id);
         }
+
+        /** pcs reports a success before any health check. */
+        @Override
+        public boolean isQuiet() {
+            return true;
+        }
     }
 
     /** Moves a resource to another node. */

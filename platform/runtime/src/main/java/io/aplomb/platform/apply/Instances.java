@@ -68,6 +68,23 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         resume(instance, balancers);
     }
 
+    /**
+     * Restarts an instance. If it stays unhealthy, the balancers' health checks decide again, so
+     * that it serves as soon as the cause, such as an outage of the database, has ended.
+     */
+    void restartOrReadmit(Instance instance) throws IOException, InterruptedException {
+        try {
+            restart(instance);
+        } catch (IOException failed) {
+            try {
+                set(instance, ServerVerb.READY, _ -> true);
+            } catch (IOException unreachable) {
+                failed.addSuppressed(unreachable);
+            }
+            throw failed;
+        }
+    }
+
     void drain(Instance instance) throws IOException, InterruptedException {
         cluster.await(PEER_LIMIT, () -> lackOfPeer(instance));
         cluster.local().record(journal -> journal.withPending(instance.id()));

@@ -36,10 +36,11 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                         .sorted(Comparator.comparing(it -> Health.isServing(snapshot, it)))
                         .toList()) {
             out.accept("drain, restart and check " + each.id());
-            instances().restart(each);
+            instances().restartOrReadmit(each);
         }
         for (Background each : Background.of(cib, application)) {
             if (!each.isJob() && Health.location(cluster.snapshot(), each.id()).isPresent()) {
+                out.accept("restart " + each.id());
                 cluster.change(new ClusterChange.Restart(each.id()));
             }
         }

@@ -286,6 +286,19 @@ class DeploymentTest {
                 .doesNotContain("resource restart web.job-clean");
     }
 
+    @Test
+    void restart_ofAnInstanceThatStaysUnhealthy_doesNotLeaveItDrained() throws Exception {
+        apply(FILE, 1);
+        cluster.sick.add("web-n1-8080");
+
+        assertThatThrownBy(() -> rollout().restart()).hasMessageContaining("is refused");
+
+        assertThat(cluster.serversInMaintenance()).isEmpty();
+        assertThat(cluster.log)
+                .contains("MAINTENANCE n2 n1-8080")
+                .doesNotContain("resource restart web-n2-8080");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
