@@ -102,7 +102,11 @@ launch() {
   case ${APLOMB_JAVA_OPTS:-} in
     *-XX:AOTCache*) ;;
     # A cache of another JDK, or one that the options rule out (ZGC), is ignored silently: the start is only slower.
-    *) [ ! -f "$cache" ] || set -- "-XX:AOTCache=$cache" -Xlog:aot=off -Xlog:cds=off "$@" ;;
+    # The JVM's other warnings must stay out of standard output, which scripts parse.
+    *)
+      [ ! -f "$cache" ] || set -- "-XX:AOTCache=$cache" "$@"
+      set -- -Xlog:all=off -Xlog:all=warning,aot=off,cds=off:stderr "$@"
+      ;;
   esac
   # In another locale, Java cannot open every file name. Nothing else in the program depends on the locale.
   export LC_ALL=C.UTF-8
