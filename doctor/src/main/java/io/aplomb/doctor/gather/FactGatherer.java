@@ -43,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Collects the facts about this machine. This takes several seconds, because it waits for VRRP
@@ -215,13 +216,20 @@ public final class FactGatherer {
     private List<Lookup> lookups(Configurations configurations) {
         Set<String> names = new LinkedHashSet<>();
         names.add(machine);
-        configurations.members().forEach(member -> names.add(member.name()));
+        configurations.members().stream()
+                .filter(member -> member.addresses().contains(member.name()))
+                .forEach(member -> names.add(member.name()));
         for (ProxyFile file : configurations.proxies()) {
             if (file.config() != null) {
                 names.addAll(hosts(file.config()));
             }
         }
-        return names.stream().map(LocalFacts::lookup).toList();
+        // The name of a member that is reached by its address need not resolve.
+        return Stream.concat(names.stream(), configurations.members().stream().map(Member::name))
+                .distinct()
+                .map(LocalFacts::lookup)
+                .filter(lookup -> names.contains(lookup.name()) || !lookup.addresses().isEmpty())
+                .toList();
     }
 
     private static List<String> hosts(ProxyConfig config) {
