@@ -67,6 +67,10 @@ final class SecretCommands {
                 throw refusal(credential.get());
             }
             secrets.set(name, value, author);
+            if (storeOnly) {
+                call.print(
+                        "Stored. Running applications keep the former value until: aplomb app restart NAME\n");
+            }
             return 0;
         } catch (IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));

@@ -165,8 +165,9 @@ public final class ReportText {
                 .ifPresent(
                         worst ->
                                 lines.add(
-                                        "While some machines could serve, the service was down for at most %s at a time; the limit is %s."
+                                        "While some machines could serve, requests failed or took more than %s for at most %s at a time; the limit is %s."
                                                 .formatted(
+                                                        seconds(ServiceCheck.ANSWER_MS),
                                                         seconds(worst.downMs()),
                                                         seconds(worst.limitMs()))));
         for (Report.Trial each : report.trials()) {

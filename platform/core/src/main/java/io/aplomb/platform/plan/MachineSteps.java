@@ -191,9 +191,7 @@ record MachineSteps(Draft draft) {
                         draft.obstacles.add(
                                 "%s lacks %s".formatted(machine, String.join(", ", what)));
                     } else {
-                        draft.notes.add(
-                                "%s has not been examined; it needs %s"
-                                        .formatted(machine, String.join(", ", what)));
+                        draft.notes.add("%s needs %s".formatted(machine, String.join(", ", what)));
                     }
                 });
     }

@@ -80,7 +80,7 @@ class ReportTest {
                         "SERVED AFTER  DOWN   LIMIT\n",
                         "4.2 s         3.9 s  5.0 s\n",
                         "over 35.0 s   3.9 s  none\n",
-                        "down for at most 3.9 s at a time; the limit is 5.0 s.");
+                        "took more than 3.0 s for at most 3.9 s at a time; the limit is 5.0 s.");
     }
 
     @Test

@@ -52,6 +52,9 @@ final class AppLogs {
         }
         long sinceUs = sinceUs(command);
         print(new LogQuery(application, source, sinceUs, lines(command)));
+        if (seenUs.isEmpty()) {
+            err.printf("The log of %s has no matching lines.%n", application);
+        }
         while (command.has(AppSpec.FOLLOW) && !out.checkError()) {
             Thread.sleep(FOLLOW_PAUSE_MS);
             print(new LogQuery(application, source, sinceUs, LogQuery.MAX_LINES));
