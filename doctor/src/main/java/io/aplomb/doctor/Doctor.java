@@ -2,7 +2,6 @@ package io.aplomb.doctor;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
-import io.aplomb.cluster.model.Element;
 import io.aplomb.doctor.check.BackupChecks;
 import io.aplomb.doctor.check.CheckRunner;
 import io.aplomb.doctor.check.DatabaseChecks;
@@ -14,7 +13,6 @@ import io.aplomb.doctor.check.Problem;
 import io.aplomb.doctor.check.SiteChecks;
 import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.facts.Configurations;
-import io.aplomb.doctor.facts.HeartbeatStatus;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.facts.NodeSummary;
 import io.aplomb.doctor.gather.FactGatherer;
@@ -71,17 +69,16 @@ public final class Doctor {
     }
 
     /** Returns this machine's report as one line of JSON. */
-    String report(Optional<Element> cib, List<HeartbeatStatus> heartbeats, ReplicatedData data) {
-        return GSON.toJson(examine(cib, heartbeats, data));
+    String report(ClusterFacts data) {
+        return GSON.toJson(examine(data));
     }
 
-    private Report examine(
-            Optional<Element> cib, List<HeartbeatStatus> heartbeats, ReplicatedData data) {
-        MachineFacts facts = gatherer.gather(cib, data.databases());
+    private Report examine(ClusterFacts data) {
+        MachineFacts facts = gatherer.gather(data.cib(), data.databases());
         List<DetectedProblem> found =
                 new ArrayList<>(
                         CheckRunner.of(facts, OffsetDateTime.now(ZoneId.systemDefault()), french));
-        found.addAll(HeartbeatChecks.of(heartbeats));
+        found.addAll(HeartbeatChecks.of(data.heartbeats()));
         found.addAll(DatabaseChecks.of(data.databases()));
         found.addAll(VolumeChecks.of(data.volumes()));
         // In a platform, Gluster's ports are among the required ones.
@@ -97,17 +94,9 @@ public final class Doctor {
         return new Report(facts.card(), findings(facts.card().machine(), found));
     }
 
-    /**
-     * Returns the findings for this machine, followed by those for the others.
-     *
-     * @param cib the CIB of the local cluster; empty if there is none
-     */
-    List<Finding> platform(
-            Optional<Element> cib,
-            List<HeartbeatStatus> heartbeats,
-            ReplicatedData data,
-            List<MachineResponse> others) {
-        Report local = examine(cib, heartbeats, data);
+    /** Returns the findings for this machine, followed by those for the others. */
+    List<Finding> platform(ClusterFacts data, List<MachineResponse> others) {
+        Report local = examine(data);
         List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
         for (MachineResponse response : others) {
             all.addAll(findings(Optional.of(local.card()), response));

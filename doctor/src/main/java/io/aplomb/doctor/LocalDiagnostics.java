@@ -7,7 +7,6 @@ import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.doctor.gather.ConfigurationReader;
 import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
 import io.aplomb.doctor.gather.FactGatherer;
-import io.aplomb.doctor.gather.RunningCluster;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Operation;
 import java.io.IOException;
@@ -47,11 +46,7 @@ public final class LocalDiagnostics {
 
     /** Examines this machine, and returns its {@link #REPORT}. */
     public String report(Language language) {
-        return new Doctor(gatherer, language.french())
-                .report(
-                        RunningCluster.cib(environment),
-                        RunningCluster.heartbeats(environment),
-                        ReplicatedData.of(environment));
+        return new Doctor(gatherer, language.french()).report(ClusterFacts.of(environment));
     }
 
     /**
@@ -72,11 +67,7 @@ public final class LocalDiagnostics {
 
     List<Finding> findings(RemoteMachines others, boolean french) {
         return new Doctor(gatherer, french)
-                .platform(
-                        RunningCluster.cib(environment),
-                        RunningCluster.heartbeats(environment),
-                        ReplicatedData.of(environment),
-                        RemoteDiagnostics.collect(others, french));
+                .platform(ClusterFacts.of(environment), RemoteDiagnostics.collect(others, french));
     }
 
     /** Checks configuration files alone, independently of the machine they are meant for. */
