@@ -438,6 +438,7 @@ class GaleraSoak {
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             statement.execute("INSERT INTO writes VALUES (-1)");
+            statement.execute("DO SLEEP(2)"); // the server reports the age in whole seconds
             assertThat(lab.tryDb(lab.switchover() + " --drain 1").text())
                     .contains("transaction(s) did not end");
             lab.db(lab.switchover() + " --drain 1 --cut");

@@ -392,6 +392,9 @@ class MysqlSoak {
             open.setAutoCommit(false);
             insert.setInt(1, 30);
             insert.execute();
+            try (Statement statement = open.createStatement()) {
+                statement.execute("DO SLEEP(2)"); // the server reports the age in whole seconds
+            }
             assertThat(lab.tryDb(lab.switchover() + " --drain 1").errors()).contains("did not end");
             assertThat(open.isValid(5)).isTrue();
         }
