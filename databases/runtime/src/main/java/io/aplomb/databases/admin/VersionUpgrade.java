@@ -104,6 +104,8 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         ReplicaSet set = store.set();
         int from = rehearse(set, target);
+// The log of this version cannot be archived after the pause.
+backups.renew();
         admin.peers().prepareHandOver(set.primary(), set.name(), admin::progress);
         if (!cut) {
             new SwitchoverCheck(admin.peers(), set)
