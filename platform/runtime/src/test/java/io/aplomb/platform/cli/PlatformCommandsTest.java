@@ -135,7 +135,7 @@ class PlatformCommandsTest {
                 .contains(
                         "moves by ARP",
                         "start web-b-8080",
-                        "it needs the program useradd, the program server, the package postgresql");
+                        "a needs the program useradd, the program server, the package postgresql");
     }
 
     @Test
