@@ -69,7 +69,7 @@ final class SecretCommands {
             secrets.set(name, value, author);
             if (storeOnly) {
                 call.print(
-                        "Stored. Running applications keep the former value until: aplomb app restart NAME\n");
+                        "Stored. Running applications keep the former value until: aplomb app restart APPLICATION\n");
             }
             return 0;
         } catch (IOException failed) {

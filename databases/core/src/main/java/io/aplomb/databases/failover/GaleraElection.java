@@ -258,7 +258,7 @@ final class GaleraElection implements Candidates {
         if (isSafe("")) {
             lines.add(
                     isHeldOff(unreported().isEmpty() ? Kind.BOOTSTRAP : Kind.FAILOVER)
-                            ? "There were too many failovers in ten minutes, so this one waits %d s."
+                            ? "There were too many failovers or bootstraps in ten minutes, so this one waits %d s."
                                     .formatted(Election.HOLD_OFF_MS / 1000)
                             : "A server of the primary component is about to take over.");
         } else if (!unreported().isEmpty()) {

@@ -104,8 +104,8 @@ public record VersionUpgrade(LocalDatabaseAdmin admin, SetStore store, Backups b
             throws CommandFailure, RefusedException, IOException, InterruptedException {
         ReplicaSet set = store.set();
         int from = rehearse(set, target);
-// The log of this version cannot be archived after the pause.
-backups.renew();
+        // The log of this version cannot be archived after the pause.
+        backups.renew();
         admin.peers().prepareHandOver(set.primary(), set.name(), admin::progress);
         if (!cut) {
             new SwitchoverCheck(admin.peers(), set)
@@ -198,7 +198,8 @@ backups.renew();
                                 found.sizeBytes() >> 20,
                                 found.version(),
                                 target.version()),
-                "  1. upgrade a copy on %s, while the database serves".formatted(set.primary()),
+                "  1. upgrade a copy on %s and update the backups, while the database serves"
+                        .formatted(set.primary()),
                 "  2. pause: end the sessions, hold new connections, and run pg_upgrade",
                 "  3. copy the new data to %s; until then, %s"
                         .formatted(

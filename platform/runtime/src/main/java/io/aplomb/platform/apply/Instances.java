@@ -77,7 +77,9 @@ record Instances(Cluster cluster, Consumer<String> progress) {
             restart(instance);
         } catch (IOException failed) {
             try {
-                set(instance, ServerVerb.READY, _ -> true);
+                if (new Observer(cluster).journal().pendingInstances().contains(instance.id())) {
+                    set(instance, ServerVerb.READY, _ -> true);
+                }
             } catch (IOException unreachable) {
                 failed.addSuppressed(unreachable);
             }

@@ -68,11 +68,15 @@ public record Invocation(
 
     /** Returns whether a command line, which begins with its command, acts on a platform. */
     public static boolean supports(List<String> line) {
-        // With -f, a command of pcs acts on a local file.
-        return supports(line.getFirst())
-                || (line.size() > 1
-                        && ADVISED.getOrDefault(line.getFirst(), Set.of()).contains(line.get(1))
-                        && line.stream().noneMatch(word -> word.startsWith("-f")));
+        if (line.size() < 2
+                || !ADVISED.getOrDefault(line.getFirst(), Set.of()).contains(line.get(1))) {
+            return supports(line.getFirst());
+        }
+        // Without an operand, a command of pcs can mean this node. With -f, it acts on a local
+        // file.
+        boolean hasOperand = line.size() > 2 && !line.get(2).startsWith("-");
+        return (hasOperand || line.getFirst().equals("pcs"))
+                && line.stream().noneMatch(word -> word.startsWith("-f"));
     }
 
     /**

@@ -85,6 +85,8 @@ class TargetTest {
         "cluster start n2, true",
         "resource enable web -f cib.xml, false",
         "cluster destroy, false",
+        "node unmaintenance, false",
+        "pcs status, true",
         "node, false"
     })
     void commandOfPcs_hasATarget_onlyIfTheStatusAdvisesIt(String line, boolean expected) {

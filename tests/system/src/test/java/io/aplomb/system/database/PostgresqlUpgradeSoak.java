@@ -208,7 +208,8 @@ class PostgresqlUpgradeSoak {
     @Order(6)
     void upgrade_restoresReplicasAndBackups_andANewMemberGetsTheNewVersion() throws Exception {
         long startNs = System.nanoTime();
-        assertThat(lab.tryDb(UPGRADE).text()).contains("is verified", "--finish");
+        assertThat(lab.tryDb(UPGRADE).text())
+                .containsSubsequence("the pause has ended", "is verified", "--finish");
         System.out.println("the pause in ms: " + lab.longestOutageMs(startNs));
         assertVersion(18);
         LabMachine primary = lab.primary();
