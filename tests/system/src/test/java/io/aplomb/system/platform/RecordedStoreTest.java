@@ -53,13 +53,13 @@ class RecordedStoreTest {
             ProjectDirectory.root().resolve("tests/system/src/test/stores");
 
     @Parameter(0)
-    String archive;
+    String archive = "";
 
     @Parameter(1)
     int clusterVersion;
 
     @Parameter(2)
-    String primary;
+    String primary = "";
 
     @Parameter(3)
     long epoch;
