@@ -78,12 +78,14 @@ public final class ClusterStatusMapper {
     private static List<NodeStatus> nodes(StatusReport report, ClusterState state, NodeView view) {
         Map<String, NodeStatus> nodes = new LinkedHashMap<>();
         for (Member member : state.membership().members()) {
-            boolean up = state.isUp(member.name()) || isReachable(view, member.name());
+            // A member answers heartbeats before its store has caught up and it has a session.
+            NodeState withoutSession =
+                    isReachable(view, member.name()) ? NodeState.PENDING : NodeState.OFFLINE;
             nodes.put(
                     member.name(),
                     new NodeStatus(
                             member.name(),
-                            up ? NodeState.ONLINE : NodeState.OFFLINE,
+                            state.isUp(member.name()) ? NodeState.ONLINE : withoutSession,
                             member.kind() == Member.Kind.WITNESS,
                             links(view, member.name())));
         }

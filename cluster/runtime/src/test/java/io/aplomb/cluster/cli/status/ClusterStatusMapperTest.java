@@ -2,13 +2,22 @@ package io.aplomb.cluster.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ClusterOverview.NodeState;
+import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.NodeView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ClusterStatusMapperTest {
     private static final String CIB =
@@ -60,6 +69,31 @@ final class ClusterStatusMapperTest {
                 ClusterStatusMapper.resources(StatusSnapshot.of(cib, Instant.EPOCH).report());
         assertThat(all).hasSize(2);
         return all.stream().filter(each -> !each.trouble().isEmpty()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, PENDING", "false, OFFLINE"})
+    void witnessWithoutASession_isNotOnline(boolean reachable, NodeState expected) {
+        Member witness =
+                new Member("w", 1, "w", Member.Kind.WITNESS, List.of("192.0.2.1"), 5405, 5406);
+        ClusterState state = ClusterState.initial(new Membership("c", "id", 0, List.of(witness)));
+        var seen = new NodeView.MemberView("w", reachable, reachable, 0, 0, 0, List.of());
+        NodeView view =
+                new NodeView(
+                        "a",
+                        "a",
+                        1,
+                        1,
+                        Optional.empty(),
+                        0,
+                        0,
+                        List.of(),
+                        List.of(seen),
+                        List.of());
+
+        assertThat(ClusterStatusMapper.of(state, view, Instant.EPOCH).nodes())
+                .extracting(NodeStatus::state)
+                .containsExactly(expected);
     }
 
     @Test
