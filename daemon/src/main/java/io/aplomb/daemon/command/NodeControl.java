@@ -186,6 +186,14 @@ final class NodeControl {
 
     private void startAll(List<Member> members, Optional<Long> waitSeconds, ToolCall call)
             throws CommandFailure, InterruptedException {
+        boolean onlyHere = members.stream().map(Member::name).allMatch(machine.name()::equals);
+        if (onlyHere && lifecycle.node().filter(node -> !node.view().hasQuorum()).isPresent()) {
+            call.warn(
+                    List.of(
+                            "Warning: %s is already started, but has no quorum"
+                                    .formatted(machine.name()),
+                            "  start the other nodes; if they run, check the network: aplomb doctor"));
+        }
         sendToEach(
                 members, new HostRequest.Start(), "Starting Cluster...", "Cluster Started", call);
         awaitStart(members, waitSeconds);

@@ -16,7 +16,9 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -244,6 +246,11 @@ public final class RemoteMachineClient {
                             "%s: no daemon is listening there: %s"
                                     .formatted(host, failed.getMessage()),
                             "  start it there: systemctl start aplomb, or: aplomb daemon");
+            case SocketTimeoutException _, NoRouteToHostException _ ->
+                    CommandFailure.because(
+                            "%s: %s".formatted(host, failed.getMessage()),
+                            "  check that the machine runs, and that its firewall admits TCP port "
+                                    + HostClient.PORT);
             default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
         };
     }

@@ -71,6 +71,10 @@ class TwoNodeClusterTest {
         lab.awaitDaemon(n1);
         lab.pcs(n1, "cluster start");
         lab.awaitStatus(n1, "No quorum: 1 of 2 voters");
+        assertThat(lab.run(n1, "cluster", "start").output())
+                .contains("n1 is already started, but has no quorum");
+        assertThat(lab.run(n1, "cluster", "start", "n2").output())
+                .contains("check that the machine runs");
         assertThat(lab.run(n1, "quorum", "unblock").exitCode()).isEqualTo(1);
         lab.pcs(n1, "quorum unblock --force");
         awaitMarker(lab, log, n1);
