@@ -368,10 +368,11 @@ class FirstYearSoak {
         Cluster cluster = new LedgerClients(directory).cluster("node1");
         Polling.await(
                 "the quorum",
-                () ->
-                        lab.run(lab.on("node1", "aplomb status"))
-                                .output()
-                                .matches("(?is).*node2[^\n]*offline.*"),
+                () -> {
+                    // Before its node has started, a machine shows all members as offline.
+                    String status = lab.run(lab.on("node1", "aplomb status")).output();
+                    return status.contains("node2 is offline") && !status.contains("no quorum");
+                },
                 () -> "");
 
         assertThatThrownBy(() -> cluster.volumes().requireCompleteWithout("files", "node2"))

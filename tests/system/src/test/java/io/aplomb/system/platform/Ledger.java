@@ -44,9 +44,9 @@ final class Ledger {
                             .redirectError(directory.resolve("clients.log").toFile())
                             .start();
         }
-        assertThat(ask(clients, survivor, "begun")).isEqualTo("begun ");
         String result;
         try {
+            assertThat(ask(clients, survivor, "begun")).isEqualTo("begun ");
             work.run();
         } finally {
             result = ask(clients, event, "{");
