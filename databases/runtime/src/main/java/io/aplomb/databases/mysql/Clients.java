@@ -22,6 +22,16 @@ final class Clients {
             Pattern.compile(".*?, ACTIVE \\D*(\\d{1,9}) sec");
     private static final int UNKNOWN_THREAD = 1094;
 
+    /**
+     * MySQL's InnoDB status omits transactions that have only read. The timer counts picoseconds.
+     */
+    private static final String MYSQL_TRANSACTIONS =
+            """
+            SELECT processlist_id AS i, COALESCE(timer_wait, 0) DIV 1000000000000 AS s
+            FROM performance_schema.events_transactions_current JOIN performance_schema.threads USING (thread_id)
+            WHERE state = 'ACTIVE' AND autocommit = 'NO' AND processlist_id IS NOT NULL
+            """;
+
     /** A row of the process list. */
     record Client(long id, String user, String host, String command) {
         static Client of(Session.Row row) {
@@ -80,7 +90,7 @@ final class Clients {
      * Returns the age in seconds of each transaction, by session. The table INNODB_TRX is a cache,
      * and may be out of date.
      */
-    static Map<Long, Long> transactionAgesS(Session session) throws IOException {
+    static Map<Long, Long> transactionAgesS(Session session, Dialect dialect) throws IOException {
         String status = session.row("SHOW ENGINE INNODB STATUS").get("Status");
         String current = status.substring(Math.max(0, status.lastIndexOf("\nTRANSACTIONS\n")));
         Map<Long, Long> agesS = new HashMap<>();
@@ -91,6 +101,10 @@ final class Clients {
                     .matcher(entry)
                     .results()
                     .forEach(each -> agesS.merge(Long.valueOf(each.group(1)), ageS, Math::max));
+        }
+        if (dialect instanceof MysqlDialect) {
+            session.rows(MYSQL_TRANSACTIONS)
+                    .forEach(row -> agesS.merge(row.number("i"), row.number("s"), Math::max));
         }
         return agesS;
     }

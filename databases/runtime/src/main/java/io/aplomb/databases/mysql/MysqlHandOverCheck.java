@@ -22,7 +22,7 @@ record MysqlHandOverCheck(Instance instance) implements HandOverCheck {
     public List<Transaction> transactions() throws IOException {
         List<Transaction> open = new ArrayList<>();
         try (Session session = instance.connect(Session.TIMEOUT)) {
-            Map<Long, Long> agesS = Clients.transactionAgesS(session);
+            Map<Long, Long> agesS = Clients.transactionAgesS(session, instance.dialect());
             for (Session.Row row : session.rows(SESSIONS)) {
                 Clients.Client client = Clients.Client.of(row);
                 boolean busy = !client.isIdle() || agesS.containsKey(client.id());

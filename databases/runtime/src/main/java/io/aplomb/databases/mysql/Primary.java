@@ -157,7 +157,7 @@ final class Primary implements AutoCloseable {
                     all.stream()
                             .filter(each -> each.isApplication(instance.installation()))
                             .toList();
-            Set<Long> busy = new HashSet<>(Clients.transactionAgesS(session).keySet());
+            Set<Long> busy = new HashSet<>(Clients.transactionAgesS(session, dialect).keySet());
             boolean waits = false;
             if (poll.elapsed().toMillis() < Math.min(REQUEST_GRACE_MS, switchover.drainMs() / 2)) {
                 busy.addAll(Clients.activeWithin(session, dialect, REQUEST_PAUSE_MS));

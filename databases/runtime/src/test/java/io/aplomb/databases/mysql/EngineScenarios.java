@@ -433,6 +433,9 @@ abstract class EngineScenarios {
             assertThat(check.transactions())
                     .extracting(HandOverCheck.Transaction::session)
                     .containsExactly(Long.valueOf(busy.text("CONNECTION_ID()")));
+            busy.execute("COMMIT");
+            Polling.await(
+                    "the end of the transaction", () -> check.transactions().isEmpty(), () -> "");
 
             idle.execute("CREATE TABLE app.cache (id INT) ENGINE = MEMORY");
             administrator.execute("GRANT REPLICATION SLAVE ON *.* TO app");
