@@ -373,6 +373,11 @@ public final class ProxyServer {
     /** Waits for the engine to stop, then releases the remaining resources. */
     public void awaitEnd() throws InterruptedException {
         engine.awaitEnd();
+        // An idle engine can stop before the draining thread has started the table handover.
+        synchronized (this) {
+            services.leavePeers();
+        }
+
         tickTask.cancel(false);
         housekeeping.shutdown();
         checks.close();

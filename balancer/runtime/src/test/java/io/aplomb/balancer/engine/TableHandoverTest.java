@@ -3,6 +3,13 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.StandardSocketOptions;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -12,22 +19,41 @@ class TableHandoverTest {
 
     private static final String ENTRY = "set table t key 192.0.2.7 data.gpc0 5";
 
-    @Test
+    /** As in the program, one thread drains while another waits. Their order varies. */
+    @RepeatedTest(30)
     void drainedProcess_handsItsTablesToItsSuccessor() throws Exception {
-        String config =
-                """
-                peers machines
-                    peer test 127.0.0.1:%d
-                backend t
-                    stick-table type ip size 10 expire 1h store gpc0 peers machines
-                """
-                        .formatted(Ports.free());
+        String config = localPeer(Ports.free());
         try (ServerUnderTest old = ServerUnderTest.start(config);
                 ServerUnderTest next = ServerUnderTest.start(config)) {
             old.server().command(ENTRY);
-            old.server().drain();
+            Thread.ofPlatform().start(old.server()::drain);
             old.server().awaitEnd();
             assertThat(next.server().command("show table t")).contains("key=192.0.2.7", "gpc0=5");
+        }
+    }
+
+    @Test
+    void handover_thatReachesAClosingSocket_isRepeated() throws Exception {
+        int port = Ports.free();
+        try (ServerUnderTest old = ServerUnderTest.start(localPeer(port))) {
+            old.server().command(ENTRY);
+            try (Socket first = interceptHandover(old, port);
+                    ServerUnderTest next = ServerUnderTest.start(localPeer(port))) {
+                first.shutdownOutput();
+                old.server().awaitEnd();
+                assertThat(next.server().command("show table t"))
+                        .contains("key=192.0.2.7", "gpc0=5");
+            }
+        }
+    }
+
+    private static Socket interceptHandover(ServerUnderTest old, int port) throws IOException {
+        try (ServerSocket listener = new ServerSocket()) {
+            listener.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            listener.setSoTimeout(30_000);
+            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            old.server().drain();
+            return listener.accept();
         }
     }
 
@@ -66,6 +92,11 @@ class TableHandoverTest {
             running.reload(table("string size 20 store gpc0"));
             assertThat(running.server().command("show table t")).contains("used:0");
         }
+    }
+
+    private static String localPeer(int port) {
+        return "peers machines\n    peer test 127.0.0.1:%d\n".formatted(port)
+                + table("ip size 10 expire 1h store gpc0 peers machines");
     }
 
     private static String table(String parameters) {

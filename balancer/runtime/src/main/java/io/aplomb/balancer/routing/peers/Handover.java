@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * (peers-v2.0.txt, "Resync from local old process"). Connects to its own former address, on which
  * the successor now listens, and sends all entries without being asked.
  *
- * <p>If nothing listens there, no successor exists and the handover ends.
+ * <p>A connection that ends without a response is repeated. A child process that is being started,
+ * such as an external check, briefly keeps the closed listening sockets open, and the kernel resets
+ * the connections that they receive. If no attempt gets a response, no successor exists.
  */
 final class Handover implements PeerConnection.Owner {
 
@@ -24,13 +26,16 @@ final class Handover implements PeerConnection.Owner {
 
     private static final long RETRY_INTERVAL_MS = 500;
 
+    /** Interval after no response. It is short because it delays a stop without a successor. */
+    private static final long RECONNECT_INTERVAL_MS = 10;
+
     private final PeersSection section;
     private final List<TableLink> tables;
     private final BiConsumer<Peer, PeerConnection> dialer;
     private final Loop loop;
     private final CompletableFuture<Boolean> done;
     private int attempts;
-    private boolean retryRequested;
+    private @Nullable Status response;
     private boolean confirmed;
 
     /**
@@ -55,7 +60,7 @@ final class Handover implements PeerConnection.Owner {
     /** Starts a connection attempt. Must run on the peers event loop. */
     void connect() {
         attempts++;
-        retryRequested = false;
+        response = null;
         String name = section.localPeer();
         HelloMessage hello =
                 new HelloMessage(
@@ -74,7 +79,7 @@ final class Handover implements PeerConnection.Owner {
 
     @Override
     public void onStatus(PeerConnection connection, @Nullable Status status) {
-        retryRequested = status == Status.TRY_AGAIN;
+        response = status;
         if (status == Status.SUCCESS) {
             PeerSession session =
                     new PeerSession(
@@ -108,10 +113,11 @@ final class Handover implements PeerConnection.Owner {
 
     @Override
     public void onClosed(PeerConnection connection) {
-        if (retryRequested && attempts < MAX_ATTEMPTS) {
-            var _ =
-                    loop.executor()
-                            .schedule(this::connect, RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        boolean retry = response == null || response == Status.TRY_AGAIN;
+        if (retry && attempts < MAX_ATTEMPTS && !done.isDone()) {
+            long delayMs = response == null ? RECONNECT_INTERVAL_MS : RETRY_INTERVAL_MS;
+
+            var _ = loop.executor().schedule(this::connect, delayMs, TimeUnit.MILLISECONDS);
         } else {
             done.complete(confirmed);
         }
