@@ -3,6 +3,7 @@ package io.aplomb.databases.cli;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.databases.admin.AccessWarnings;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.model.HistoryEntry;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The subcommands that change nothing: status, history and explain. */
@@ -39,13 +41,14 @@ final class StatusCommands {
                 all.isEmpty() ? "There is no replica set. Create one: aplomb db create\n" : text);
     }
 
-    private static String warnings(DatabaseCall call, SetStore store) {
+    private static String warnings(DatabaseCall call, SetStore store) throws CommandFailure {
         if (call.arguments().has(Subcommands.JSON)) {
             return "";
         }
-        return SetStatus.warnings(store.set(), call.peers()).stream()
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
+        Set<String> secrets = call.node().state().secrets().keySet();
+        List<String> lines = new ArrayList<>(AccessWarnings.of(store.set(), secrets, call.peers()));
+        lines.addAll(SetStatus.warnings(store.set(), call.peers()));
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     static int history(DatabaseCall call) throws CommandFailure, InterruptedException {

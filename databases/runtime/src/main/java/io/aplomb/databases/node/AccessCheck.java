@@ -4,22 +4,23 @@ import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.databases.server.Health;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The check of whether an application can use the primary. At most one login is in progress, so a
- * server or a disk that hangs occupies one thread. Thread-safe.
+ * The check of whether an application can use the primary. At most one login to each database is in
+ * progress, so a server or a disk that hangs occupies one thread for each. Thread-safe.
  */
 final class AccessCheck {
     private static final long LIMIT_S = 3;
 
-    private @Nullable FutureTask<Optional<String>> login;
+    private final Map<String, FutureTask<Optional<String>>> logins = new HashMap<>();
 
     /**
      * Returns the fault, within three seconds.
@@ -27,10 +28,11 @@ final class AccessCheck {
      * @param attempt calls {@link io.aplomb.databases.server.DatabaseServer#checkAccess}
      * @param health the result of the last probe, which commits a row
      */
-    Optional<MeasuredFault> run(String set, Callable<Optional<String>> attempt, Health health)
+    Optional<MeasuredFault> run(
+            String set, String database, Callable<Optional<String>> attempt, Health health)
             throws InterruptedException {
         try {
-            return start(attempt)
+            return start(database, attempt)
                     .get(LIMIT_S, TimeUnit.SECONDS)
                     .or(() -> obstacle(health))
                     .map(reason -> new MeasuredFault(FaultKind.WRITES, set, reason));
@@ -50,9 +52,13 @@ final class AccessCheck {
         }
     }
 
-    private synchronized FutureTask<Optional<String>> start(Callable<Optional<String>> attempt) {
-        if (login == null || login.isDone()) {
+    private synchronized FutureTask<Optional<String>> start(
+            String database, Callable<Optional<String>> attempt) {
+        logins.values().removeIf(FutureTask::isDone);
+        FutureTask<Optional<String>> login = logins.get(database);
+        if (login == null) {
             login = new FutureTask<>(attempt);
+            logins.put(database, login);
             Thread.ofPlatform().daemon().name("db-access").start(login);
         }
         return login;

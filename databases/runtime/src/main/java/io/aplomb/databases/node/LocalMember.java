@@ -188,6 +188,7 @@ final class LocalMember {
         boolean logsIn = owned.isPresent() && set.phase() instanceof Phase.Serving;
         return access.run(
                 set.name(),
+                name,
                 () -> logsIn ? server.checkAccess(owned.orElseThrow()) : Optional.empty(),
                 lastHealth);
     }

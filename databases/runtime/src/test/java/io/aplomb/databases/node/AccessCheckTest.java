@@ -16,8 +16,8 @@ class AccessCheckTest {
 
     @Test
     void successfulLogin_isAFaultOnlyIfTheProbeCannotCommit() throws InterruptedException {
-        assertThat(check.run("main", Optional::empty, Health.ALIVE)).isEmpty();
-        assertThat(check.run("main", Optional::empty, Health.UNACKNOWLEDGED))
+        assertThat(check.run("main", "app", Optional::empty, Health.ALIVE)).isEmpty();
+        assertThat(check.run("main", "app", Optional::empty, Health.UNACKNOWLEDGED))
                 .contains(
                         new MeasuredFault(FaultKind.WRITES, "main", "commits wait for a replica"));
     }
@@ -28,7 +28,7 @@ class AccessCheckTest {
                 () -> {
                     throw new IOException("too many connections");
                 };
-        assertThat(check.run("main", login, Health.ALIVE))
+        assertThat(check.run("main", "app", login, Health.ALIVE))
                 .contains(new MeasuredFault(FaultKind.CONNECTIONS, "main", "too many connections"));
     }
 
@@ -36,8 +36,21 @@ class AccessCheckTest {
     void loginThatHangs_isAFault() throws InterruptedException {
         CompletableFuture<Optional<String>> login = new CompletableFuture<>();
         try {
-            assertThat(check.run("main", login::get, Health.ALIVE).map(MeasuredFault::kind))
+            assertThat(check.run("main", "app", login::get, Health.ALIVE).map(MeasuredFault::kind))
                     .contains(FaultKind.CONNECTIONS);
+        } finally {
+            login.complete(Optional.empty());
+        }
+    }
+
+    @Test
+    void loginInProgress_isSharedOnlyForItsDatabase() throws InterruptedException {
+        CompletableFuture<Optional<String>> login = new CompletableFuture<>();
+        try {
+            check.run("main", "app", login::get, Health.ALIVE);
+
+            assertThat(check.run("main", "other", Optional::empty, Health.ALIVE)).isEmpty();
+            assertThat(check.run("main", "app", Optional::empty, Health.ALIVE)).isPresent();
         } finally {
             login.complete(Optional.empty());
         }

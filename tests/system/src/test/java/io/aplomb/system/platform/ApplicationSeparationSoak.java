@@ -12,6 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SystemTest
 @Timeout(900)
 class ApplicationSeparationSoak {
+    private static final String CLIENT =
+            "mariadb -p$DATABASE_PASSWORD -h $DATABASE_HOST -P $DATABASE_PORT -u %s -D %s -Ne";
+
     @TempDir private Path directory;
 
     @ParameterizedTest
@@ -21,8 +24,9 @@ class ApplicationSeparationSoak {
         SeparatedApplications.inLab(
                 directory,
                 "/^files:/d; s/postgresql/" + engine + "/",
-                platform ->
-                        platform.checkDatabases(
-                                "mariadb -p$DATABASE_PASSWORD -h $DATABASE_HOST -P $DATABASE_PORT -u %s -D %s -Ne"));
+                platform -> {
+                    platform.checkDatabases(CLIENT);
+                    platform.checkChangedPassword(CLIENT, "SET PASSWORD = PASSWORD('other')");
+                });
     }
 }

@@ -135,9 +135,15 @@ class ApplicationSeparationTest {
                 .isEqualTo("file\nrow\n" + key);
     }
 
-    /** This test is the last, because it stops an instance. */
     @Test
     @Order(5)
+    void passwordChangedByHand_isReportedByDbStatus() throws Exception {
+        platform.checkChangedPassword(PSQL, "ALTER ROLE payroll PASSWORD 'other'");
+    }
+
+    /** This test is the last, because it stops an instance. */
+    @Test
+    @Order(6)
     void intruder_cannotTakeTheFreePortOfAnotherProgram() throws Exception {
         checkPorts(platform);
     }

@@ -58,4 +58,20 @@ record SeparatedApplications(PlatformLab lab, Path directory) {
         assertThat(as("blog", client.formatted("payroll", "payroll") + select))
                 .containsPattern(refusal);
     }
+
+    /**
+     * Checks that db status names the payroll, and only it, once that has changed its password.
+     *
+     * @param client as for {@link #checkDatabases}
+     * @param statement the SQL with which a user changes its own password
+     */
+    void checkChangedPassword(String client, String statement) throws Exception {
+        assertThat(lab.must("aplomb db status --lab")).doesNotContain("The user");
+
+        as("payroll", client.formatted("payroll", "payroll") + " \"" + statement + '"');
+
+        assertThat(lab.must("aplomb db status --lab"))
+                .contains("The user payroll cannot log in with the secret database-password")
+                .doesNotContain("The user blog");
+    }
 }
