@@ -313,19 +313,30 @@ final class Instance {
      * socket.
      */
     private void disableService() throws IOException, InterruptedException {
-        if (installation.isSystemService()
-                && installation.account().switched()
-                && Files.isDirectory(Path.of("/run/systemd/system"))) {
+        if (hasSystemdService()) {
             for (String unit :
                     List.of(SOCKET_UNIT, "mariadb.service", "mysql.service", "mysqld.service")) {
                 if (systemctl("is-enabled", unit) && !systemctl("disable", unit)) {
                     throw new IOException("cannot disable " + unit);
                 }
             }
-            if (systemctl("is-active", SOCKET_UNIT) && !systemctl("stop", SOCKET_UNIT)) {
-                throw new IOException("cannot stop " + SOCKET_UNIT);
-            }
         }
+        stopSocketUnit();
+    }
+
+    /** Keeps a connection from starting the package's service. A running server is not affected. */
+    private void stopSocketUnit() throws IOException, InterruptedException {
+        if (hasSystemdService()
+                && systemctl("is-active", SOCKET_UNIT)
+                && !systemctl("stop", SOCKET_UNIT)) {
+            throw new IOException("cannot stop " + SOCKET_UNIT);
+        }
+    }
+
+    private boolean hasSystemdService() {
+        return installation.isSystemService()
+                && installation.account().switched()
+                && Files.isDirectory(Path.of("/run/systemd/system"));
     }
 
     private static boolean systemctl(String verb, String unit)
@@ -384,6 +395,7 @@ final class Instance {
     /** Shuts down a server on which no commit is waiting, and kills one that is stuck. */
     void shutDown() throws IOException, InterruptedException {
         disconnect();
+        stopSocketUnit();
         Optional<ProcessStatus> found = find();
         found.ifPresent(process -> environment.processes().adopt(process.pid()));
         environment.processes().signal(ChildProcess.SIGTERM);

@@ -1,6 +1,7 @@
 package io.aplomb.databases.server;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.PinnedFile;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
@@ -32,24 +34,29 @@ final class UnixSocket extends Socket {
             Set.of("postgres", "mysql", "valkey", "redis");
 
     private final Path path;
-    private final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     private final Selector selector = Selector.open();
+    private volatile SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     private volatile int timeoutMs;
 
     UnixSocket(Path path) throws IOException {
         this.path = path;
     }
 
-    /** Connects to the socket file, whatever the address is. A full backlog counts as a timeout. */
+    /**
+     * Connects to the socket file, whatever the address is. A full backlog counts as a timeout.
+     *
+     * <p>The socket must be the server's. The daemon must not talk to another of root's services
+     * through a link that the server's account has planted, nor to a local user who has taken the
+     * name of the socket.
+     */
     @Override
     public void connect(SocketAddress ignored, int limitMs) throws IOException {
         try {
-            channel.configureBlocking(false);
-            if (!channel.connect(UnixDomainSocketAddress.of(path))) {
-                await(SelectionKey.OP_CONNECT);
-                channel.finishConnect();
+            connectTo(path);
+            UserPrincipal peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
+            if (!isServerAccount(peer) && SystemAccount.canSwitch()) {
+                reconnectToActivatedSocket(peer);
             }
-            requireServerAccount();
         } catch (IOException failed) {
             close();
             throw String.valueOf(failed.getMessage()).contains("temporarily unavailable")
@@ -58,25 +65,41 @@ final class UnixSocket extends Socket {
         }
     }
 
+    private void connectTo(Path file) throws IOException {
+        channel.configureBlocking(false);
+        if (!channel.connect(UnixDomainSocketAddress.of(file))) {
+            await(SelectionKey.OP_CONNECT);
+            channel.finishConnect();
+        }
+    }
+
     /**
-     * Fails unless the peer of the socket is the server's account. The daemon must not talk to
-     * another of root's services through a link that the server's account has planted, nor to a
-     * local user who has taken the name of the socket.
+     * Connects to a socket that systemd has created for the server (systemd.socket(5), SocketUser).
+     * Its peer is root, but its file belongs to the server's account. The first connection may have
+     * reached another file than the one that is examined here, so it is not used.
      */
-    private void requireServerAccount() throws IOException {
-        UserPrincipal peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user();
+    private void reconnectToActivatedSocket(UserPrincipal peer) throws IOException {
+        try (PinnedFile file = PinnedFile.of(path)) {
+            if (!isServerAccount(Files.getOwner(file.path()))) {
+                throw new IOException(
+                        "%s is a socket of the user %s, and not the server's"
+                                .formatted(path, peer.getName()));
+            }
+            channel.close();
+            channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+            connectTo(file.path());
+        }
+    }
+
+    private boolean isServerAccount(UserPrincipal user) throws IOException {
         UserPrincipalLookupService users = path.getFileSystem().getUserPrincipalLookupService();
         for (String name : SERVER_ACCOUNTS) {
             if (UserDatabase.user(name).isPresent()
-                    && users.lookupPrincipalByName(name).equals(peer)) {
-                return;
+                    && users.lookupPrincipalByName(name).equals(user)) {
+                return true;
             }
         }
-        if (SystemAccount.canSwitch()) {
-            throw new IOException(
-                    "%s is a socket of the user %s, and not the server's"
-                            .formatted(path, peer.getName()));
-        }
+        return false;
     }
 
     private void await(int operation) throws IOException {
@@ -152,7 +175,7 @@ final class UnixSocket extends Socket {
     @Override
     public void close() throws IOException {
         try (selector;
-                channel) {
+                SocketChannel _ = channel) {
             super.close();
         }
     }
