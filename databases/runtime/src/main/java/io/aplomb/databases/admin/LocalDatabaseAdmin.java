@@ -140,7 +140,8 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     @Override
     public void createDatabase(String name, OwnedDatabase database)
             throws CommandFailure, IOException, InterruptedException {
-        ReplicaSet set = store(name).set();
+        SetStore store = store(name);
+        ReplicaSet set = store.set();
         Optional<String> problem = OwnedDatabase.problem(database.name());
         if (problem.isPresent()) {
             throw CommandFailure.because(problem.get());
@@ -152,6 +153,21 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
                     "  create one: aplomb secret set " + (secret.isEmpty() ? "NAME" : secret));
         }
         peers.createDatabase(primary(set), name, database);
+        if (OwnedDatabase.of(set.settings()).isEmpty()
+                && !secret.equals(OwnedDatabase.defaultSecret(name, database.name()))) {
+            recordAsFirst(store, database);
+        }
+    }
+
+    /**
+     * Gives a set that was made without a database the options of one, because nothing else would
+     * link that database to its secret. The name comes last, so an interrupted call is repeated.
+     */
+    private static void recordAsFirst(SetStore store, OwnedDatabase database)
+            throws CommandFailure, IOException, InterruptedException {
+        commit(store, new Change.SetOption(Option.USER, database.user()));
+        commit(store, new Change.SetOption(Option.PASSWORD_SECRET, database.secret()));
+        commit(store, new Change.SetOption(Option.DATABASE, database.name()));
     }
 
     /** Returns the primary of a set, or fails if none serves. */
