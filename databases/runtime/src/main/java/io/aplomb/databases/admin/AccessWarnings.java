@@ -24,7 +24,8 @@ public final class AccessWarnings {
 
     /**
      * Returns a sentence for each owner that cannot log in or write, within four seconds. The list
-     * is empty if the set has no primary, or if the primary's daemon does not answer.
+     * is empty if the set has no primary, during a switchover, or if the primary's daemon does not
+     * answer.
      *
      * @param secrets the names of the cluster's secrets
      */

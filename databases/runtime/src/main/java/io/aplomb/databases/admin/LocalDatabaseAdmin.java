@@ -160,8 +160,9 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     }
 
     /**
-     * Gives a set that was made without a database the options of one, because nothing else would
-     * link that database to its secret. The name comes last, so an interrupted call is repeated.
+     * Stores a database, its owner and its secret in the options of a set that has no database.
+     * Otherwise, only a secret with the default name can be found. The database's name is committed
+     * last, so that the next call completes an interrupted one.
      */
     private static void recordAsFirst(SetStore store, OwnedDatabase database)
             throws CommandFailure, IOException, InterruptedException {
