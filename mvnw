@@ -28,7 +28,7 @@ if [ ! -x "$maven/bin/mvn" ]; then
     else wget -qO- "$url" | tar -xz -C "$staging"; fi
   elif command -v mvn >/dev/null 2>&1; then
     # In a separate directory: the system's Maven must not read this project.
-    (cd "$staging" && MAVEN_OPTS='' mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack \
+    (cd "$staging" && MAVEN_OPTS=--sun-misc-unsafe-memory-access=allow mvn -q -B org.apache.maven.plugins:maven-dependency-plugin:3.8.1:unpack \
       "-Dartifact=org.apache.maven:apache-maven:$version:zip:bin" "-DoutputDirectory=$staging" "-Dproject.basedir=$staging") >&2
   else
     echo "mvnw: there is no Maven on this machine. Install one (Debian: apt-get install maven; Fedora: dnf install maven)," >&2
@@ -55,5 +55,10 @@ fi
 case $loader in
   *' '*) ;;
   *) export MAVEN_OPTS="-Xbootclasspath/a:$loader ${MAVEN_OPTS:-}" ;;
+esac
+# A run of the tests gets a summary in place of Maven's log.
+case " $* " in
+  *' -DskipTests'* | *' -Dmaven.test.skip'* | *' -Pdist'*) ;;
+  *' test '* | *' surefire:test '* | *' verify '*) exec "$here/build-tools/run-tests.sh" "$maven/bin/mvn" "$@" ;;
 esac
 exec "$maven/bin/mvn" "$@"

@@ -57,7 +57,14 @@
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
         <aplomb.jar.skip>false</aplomb.jar.skip>
+        <aplomb.full>false</aplomb.full>
         <aplomb.systemTests>false</aplomb.systemTests>
+        <!-- Whether the output of a test is shown only if it fails. -->
+        <test.quiet>true</test.quiet>
+        <!-- For each method without a @Timeout. Only a test that hangs takes this long, even on a busy machine. -->
+        <test.timeout>10m</test.timeout>
+        <!-- A method in its own thread also times out if it ignores interrupts, as the read of a socket does. -->
+        <test.timeout.threads>SEPARATE_THREAD</test.timeout.threads>
         <!-- Whether test classes run at the same time, and how many for each processor. Many tests mostly wait. -->
         <test.classes.mode>concurrent</test.classes.mode>
         <test.threads.factor>2</test.threads.factor>
@@ -593,8 +600,9 @@
                     <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
-                        <aplomb.skipFile>${maven.multiModuleProjectDirectory}/target/skipped-tests/${project.artifactId}.tsv</aplomb.skipFile>
-                        <aplomb.timeFile>${maven.multiModuleProjectDirectory}/target/test-times/${project.artifactId}.tsv</aplomb.timeFile>
+                        <aplomb.full>${aplomb.full}</aplomb.full>
+                        <aplomb.quiet>${test.quiet}</aplomb.quiet>
+                        <aplomb.module>${project.artifactId}</aplomb.module>
                     </systemPropertyVariables>
                     <environmentVariables>
                         <!-- Whoever runs these tests already runs the build of this tree. -->
@@ -616,6 +624,8 @@
                             junit.jupiter.execution.parallel.mode.classes.default = ${test.classes.mode}
                             junit.jupiter.execution.parallel.config.dynamic.factor = ${test.threads.factor}
                             junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
+                            junit.jupiter.execution.timeout.default = ${test.timeout}
+                            junit.jupiter.execution.timeout.thread.mode.default = ${test.timeout.threads}
                         </configurationParameters>
                     </properties>
                 </configuration>
@@ -810,9 +820,34 @@
             </build>
         </profile>
         <profile>
-            <!-- Adds the tests annotated with @SystemTest, which need root, namespaces or peer programs. -->
+            <!-- Adds the tests annotated with @SlowTest, and runs the simulations with all their seeds. -->
+            <id>full</id>
+            <properties>
+                <aplomb.full>true</aplomb.full>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The tests that -Dtest names run as with -Pfull, and show their output. -->
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <aplomb.full>true</aplomb.full>
+                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+                <test.quiet>false</test.quiet>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Like "full", and adds the tests annotated with @SystemTest, which need root, namespaces or peer programs. -->
             <id>system</id>
             <properties>
+                <aplomb.full>true</aplomb.full>
+                <test.timeout>30m</test.timeout>
+                <!-- Some of these tests own what is bound to a thread, such as a namespace or a parent-death signal. -->
+                <test.timeout.threads>SAME_THREAD</test.timeout.threads>
                 <aplomb.systemTests>true</aplomb.systemTests>
                 <test.classes.mode>same_thread</test.classes.mode>
                 <test.threads.factor>1.5</test.threads.factor>

@@ -18,16 +18,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [lint, unit, system, cluster]
+        part: [readme, lint, full, system, cluster]
         debian: [12, 13]
         exclude:
+          - {part: readme, debian: 12}
           - {part: lint, debian: 13}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     # The tests are written for Debian's packages, and need root, namespaces and loop devices.
     container:
       image: debian:${{ matrix.debian }}
-      options: --privileged --init --volume /dev:/dev
+      # The demo's overlays need a directory that is not itself on an overlay.
+      options: --privileged --init --volume /dev:/dev --volume /var/cache/aplomb-tests
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4

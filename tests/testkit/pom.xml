@@ -30,7 +30,7 @@
             <artifactId>selenium-support</artifactId>
         </dependency>
         <dependency>
-            <!-- For SkipRecorder. Surefire supplies it to the tests of the other modules. -->
+            <!-- For the listeners. Surefire supplies it to the tests of the other modules. -->
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
             <optional>true</optional>

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Takes the screenshots of docs/guides/console.md and checks their size. They go to the module's
  * target directory. To replace the published ones, run {@code APLOMB_PICTURES=docs/pictures ./mvnw
- * -Psystem test -pl console -am -Dtest=PicturesTest -Dsurefire.failIfNoSpecifiedTests=false}.
+ * -Psystem test -pl console -am -Dtest=PicturesTest}.
  */
 @SystemTest
 class PicturesTest {
