@@ -6,6 +6,7 @@ import static io.aplomb.linux.Libc.errno;
 import static io.aplomb.linux.Libc.impossible;
 import static io.aplomb.linux.Libc.intFunction;
 import static io.aplomb.linux.Libc.optionalIntFunction;
+
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -129,6 +130,11 @@ public final class Processes {
         return zeroTerminated(Path.of("/proc/self/environ"));
     }
 
+    /** Encodes text as UTF-8 with one character per byte, the form that {@link #spawn} accepts. */
+    public static String toByteString(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
     /**
      * Starts a program in a new session with no signals blocked. The child inherits every
      * descriptor that is not close-on-exec.
@@ -218,6 +224,7 @@ public final class Processes {
             Set<Integer> inherited,
             Restriction restriction)
             throws SystemCallException {
+        byte[] executable = arguments.getFirst().getBytes(StandardCharsets.ISO_8859_1);
         return Children.start(
                 () -> {
                     try {
@@ -226,7 +233,7 @@ public final class Processes {
                                 () -> {
                                     restriction.apply();
                                     return isolated(
-                                            arguments.getFirst(),
+                                            new String(executable, StandardCharsets.UTF_8),
                                             arguments,
                                             environment,
                                             standardInput,

@@ -4,6 +4,10 @@ import io.aplomb.host.process.StartupCache;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.UUID;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts the lease watchdog as a second, minimal instance of this JVM.
@@ -87,12 +89,13 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
     /** Starts a process in the namespaces of the calling thread, without waiting for it. */
     WatchdogConnection spawn() throws IOException {
         List<String> command = commandLine();
+        List<String> arguments = command.stream().map(Processes::toByteString).toList();
         List<String> variables = new ArrayList<>(List.of(MALLOC_SETTING));
         MachineActions.ENVIRONMENT.forEach((name, value) -> variables.add(name + '=' + value));
         int nullFd = Descriptors.openReadWrite("/dev/null");
         int pid;
         try {
-            pid = Processes.spawnIsolated(command.getFirst(), command, variables, nullFd, nullFd);
+            pid = Processes.spawnIsolated(command.getFirst(), arguments, variables, nullFd, nullFd);
         } finally {
             Descriptors.close(nullFd);
         }
