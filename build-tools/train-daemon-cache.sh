@@ -3,6 +3,7 @@
 # directory, from a daemon that forms a cluster, and starts a resource and a load balancer. The cluster has a second node
 # where the kernel has veth devices. The paths must be absolute. Requires network and PID namespaces.
 set -eu
+PATH=$PATH:/usr/sbin:/sbin # for ip
 state=$(mktemp -d)
 trap 'rm -rf "$state"' EXIT
 trap 'exit 130' INT TERM HUP
@@ -28,7 +29,8 @@ timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root
   tools=$1 jdk=$2 jar=$3 output=$4 etc=$5
   aplomb() { launch aplomb "$tools/../aplomb" "$jdk" "$jar" "$@"; }
   ip link set lo up
-  APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=$output/daemon.aot -Daplomb.training=$output" aplomb daemon --config-dir "$etc" &
+  cd "$output" # this shell is process 1, and APLOMB_JAVA_OPTS cannot hold a path with a space
+  APLOMB_JAVA_OPTS="-XX:AOTCacheOutput=/proc/1/cwd/daemon.aot -Daplomb.training=/proc/1/cwd" aplomb daemon --config-dir "$etc" &
   daemon=$!
   await() { until [ -S "$2/admin.sock" ]; do kill -0 "$1"; sleep 0.2; done; } # bounded by the timeout
   nodes="first addr=127.0.0.1"
