@@ -1,5 +1,9 @@
 package io.aplomb.progres.install;
 
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
+
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,9 +15,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 
 /**
  * Unpacks the PostgreSQL binaries, which are distributed as an xz-compressed tar inside a jar.
@@ -45,6 +46,8 @@ public final class Unpack {
             }
         }
         Files.writeString(done, archive.getFileName() + "\n");
+        // The server may run under another account, whatever the umask of the build is.
+        MakeReadable.main(new String[] {target.toString()});
     }
 
     private static Path only(Path directory) throws IOException {
