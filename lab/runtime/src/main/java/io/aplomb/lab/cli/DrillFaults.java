@@ -4,6 +4,7 @@ import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.platform.drill.Injection;
+
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -26,12 +27,23 @@ final class DrillFaults {
      */
     private static final String SERVER =
             """
-            tree() { for pid; do echo "$pid"; tree $(pgrep -P "$pid"); done; }
-            tree $(ss -Hltnp "sport = :$1" | grep -o 'pid=[0-9]*' | cut -c5- | sort -u | grep -vx "$(pgrep -f '[.]jar daemon$')")
+            children() { grep -slx "PPid:.$1" /proc/[0-9]*/status | cut -d/ -f3; }
+            tree() { for pid; do echo "$pid"; tree $(children "$pid"); done; }
+            tree $(ss -Hltnp "sport = :$1" | grep -o 'pid=[0-9]*' | cut -c5- | sort -u | grep -vx "$(matching '.*[.]jar daemon')")
             """;
 
-    private static final String BRICK = "pgrep -x glusterfsd";
-    private static final String MOUNT = "pgrep -f \"^[^ ]*glusterfs .* $1\\$\"";
+    private static final String BRICK = "matching '[^ ]*glusterfsd .*'";
+    private static final String MOUNT = "matching \"[^ ]*glusterfs .* $1\"";
+
+    /** Defines a function that lists the processes whose whole command line matches a pattern. */
+    private static final String MATCHING =
+            """
+            matching() {
+              for process in /proc/[0-9]*; do
+                tr '\\0\\n' '  ' <"$process/cmdline" | grep -qx "$1 *" && echo "${process#/proc/}"
+              done 2>/dev/null
+            }
+            """;
 
     private static final String SUSPEND =
             """
@@ -115,7 +127,7 @@ final class DrillFaults {
 
     private static void suspend(LabMachine machine, String list, String argument)
             throws IOException {
-        run(machine, "pids=$(" + list + ")\n" + SUSPEND, argument);
+        run(machine, MATCHING + "pids=$(" + list + ")\n" + SUSPEND, argument);
     }
 
     private static void run(LabMachine machine, String script, String... arguments)
