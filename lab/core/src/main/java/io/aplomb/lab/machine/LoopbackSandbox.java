@@ -3,6 +3,9 @@ package io.aplomb.lab.machine;
 import io.aplomb.lab.loopback.LoopbackRewriter;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -19,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sandbox without namespaces. Programs run directly on the host, an environment variable marks the
@@ -79,7 +81,7 @@ final class LoopbackSandbox implements Sandbox {
         Path script = directory.resolve("guard");
         install("loopback-guard", script);
         Process started =
-                new ProcessBuilder("setsid", script.toString(), marker())
+                new ProcessBuilder("setsid", "sh", script.toString(), marker())
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("boot.log").toFile())
                         .start();

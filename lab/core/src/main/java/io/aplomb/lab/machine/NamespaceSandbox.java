@@ -3,6 +3,9 @@ package io.aplomb.lab.machine;
 import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.lab.net.NetworkThread;
 import io.aplomb.linux.Namespaces;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Sandbox made of network, mount, PID, IPC and UTS namespaces. */
 final class NamespaceSandbox implements Sandbox {
@@ -57,6 +59,7 @@ final class NamespaceSandbox implements Sandbox {
         List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount", "--uts"));
         command.addAll(List.of("--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"));
         command.addAll(List.of("sh", script.toString(), name, directory.toString()));
+        command.add(System.getProperty("java.home"));
         layers.forEach(layer -> command.add(layer.toString()));
         Path errorLog = directory.resolve("boot.log");
         Process started = new ProcessBuilder(command).redirectError(errorLog.toFile()).start();

@@ -1,6 +1,9 @@
 package io.aplomb.lab.cli;
 
+import io.aplomb.lab.HostSupport;
+import io.aplomb.lab.IsolationMode;
 import io.aplomb.linux.Processes;
+
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -10,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The directories of a user's labs, each with a control socket. */
@@ -47,11 +51,21 @@ final class LabDirectories {
         return new LabDirectories(root.toRealPath());
     }
 
-    /** Creates the parent directory if necessary. */
-    LabDirectories create() throws IOException {
+    /**
+     * Creates the parent directory if necessary.
+     *
+     * @throws IOException if its file system cannot hold a lab of this mode
+     */
+    LabDirectories create(IsolationMode mode) throws IOException {
         Files.createDirectories(
                 root,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Optional<String> obstacle = HostSupport.whyUnsuitable(mode, root.toRealPath());
+        if (obstacle.isPresent()) {
+            throw new IOException(
+                    "%s; set %s to a directory on ext4, XFS, Btrfs or tmpfs"
+                            .formatted(obstacle.get(), VARIABLE));
+        }
         return new LabDirectories(root.toRealPath());
     }
 

@@ -2,10 +2,12 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.SelfCommand;
+import io.aplomb.lab.HostSupport;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Processes;
 import io.aplomb.platform.apply.Source;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -82,7 +84,8 @@ final class LabStart {
                 && options.mode() == IsolationMode.LOOPBACK) {
             throw new IOException(
                     "the lab of a platform file needs networks"
-                            + IsolationMode.whyNoNetworks()
+                            + HostSupport.probe()
+                                    .obstacle()
                                     .map(reason -> ", but " + reason)
                                     .orElse(""));
         }
@@ -97,7 +100,7 @@ final class LabStart {
                     "%s is up already; `aplomb lab down %s` ends it, --name starts another one"
                             .formatted(lab, lab));
         }
-        Path directory = labs.create().directory(lab);
+        Path directory = labs.create(options.mode()).directory(lab);
         Process supervisor = startSupervisor(directory, topologyName, options);
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -2,12 +2,14 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.events.EventJournal;
+import io.aplomb.lab.HostSupport;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Descriptors;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -96,7 +98,7 @@ final class LabSupervisor {
     private Lab lab(Topology topology, Settings settings) throws IOException {
         return options.mode() == IsolationMode.LOOPBACK
                 ? Lab.onLoopback(
-                        topology, settings, IsolationMode.whyNoNetworks().orElse(REQUESTED_REASON))
+                        topology, settings, HostSupport.probe().obstacle().orElse(REQUESTED_REASON))
                 : Lab.up(topology, settings);
     }
 

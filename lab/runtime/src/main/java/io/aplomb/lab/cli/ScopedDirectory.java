@@ -13,11 +13,12 @@ public final class ScopedDirectory {
      * The shell discards its own output, because reporting a killed program on a closed pipe could
      * kill it. Exiting processes may still write files, so it retries the removal for ten seconds.
      * It first waits for the processes of loopback machines, which could create the directory
-     * again.
+     * again. The files of a machine must have their usual modes, whatever the user's umask is.
      */
     private static final String WRAPPER_SCRIPT =
             """
             exec 3>&1 4>&2 >/dev/null 2>&1
+            umask 022
             rm -rf -- "$0"
             mkdir -m 700 -- "$0" && (exec "$@" >&3 2>&4 3>&- 4>&-)
             code=$?

@@ -1,13 +1,16 @@
 package io.aplomb.lab.demo;
 
 import io.aplomb.base.TextTable;
+import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.time.Poll;
+import io.aplomb.lab.HostSupport;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.cli.DemoFiles;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.Topologies;
+
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The demo for a user who may not create namespaces: the web servers and the load balancers of the
- * lab {@code tp5}, on loopback addresses. Not thread-safe.
+ * The demo for a host that cannot give the machines namespaces: the web servers and the load
+ * balancers of the lab {@code tp5}, on loopback addresses. Not thread-safe.
  */
 final class LoopbackDemo {
     private static final Duration TRIAL = Duration.ofSeconds(3);
@@ -45,12 +48,17 @@ final class LoopbackDemo {
     }
 
     /** Runs the demo, and returns whether every request was served. */
-    static boolean run(Lab.Settings settings, String reason, DemoOutput output)
+    static boolean run(Lab.Settings settings, HostSupport host, DemoOutput output)
             throws IOException, InterruptedException {
-        String advice = "For the whole demo, run: sudo %s demo".formatted(DemoFiles.launcher());
+        String reason = host.obstacle().orElseThrow();
+        String advice = "The whole demo cannot run: " + reason + ".";
+        if (host.rootHelps()) {
+            advice +=
+                    " Root can run it: sudo %s demo"
+                            .formatted(ShellQuoting.quoted(DemoFiles.launcher().toString()));
+        }
         output.heading(
                 "A smaller demo: two load balancers and three web servers, on loopback addresses");
-        output.note("The reason: " + reason + ".");
         output.note(advice);
         try (Lab lab = Lab.onLoopback(Topologies.load("tp5"), settings, reason)) {
             LoopbackDemo demo = new LoopbackDemo(lab, output);

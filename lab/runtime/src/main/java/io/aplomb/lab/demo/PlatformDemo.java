@@ -4,6 +4,8 @@ import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ParentDeathWatcher;
 import io.aplomb.host.process.SelfCommand;
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.lab.HostSupport;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.Lab.Settings;
@@ -13,17 +15,18 @@ import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.lab.cli.PublishedPorts;
 import io.aplomb.lab.cli.ScopedDirectory;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -34,6 +37,9 @@ import java.util.concurrent.TimeUnit;
 final class PlatformDemo {
 
     private static final long END_LIMIT_S = 30;
+
+    /** Runs a program with a file system in memory on the directory $0. */
+    private static final String ON_TMPFS = "mount -t tmpfs -o mode=700 tmpfs \"$0\" && exec \"$@\"";
 
     private PlatformDemo() {}
 
@@ -51,16 +57,23 @@ final class PlatformDemo {
         }
         // The name is short, because the path of a machine's socket must fit into 107 bytes.
         String name = "aplomb-demo-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-        Path directory = Path.of(System.getProperty("java.io.tmpdir"), name).toAbsolutePath();
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+        Path directory = temporary.resolve(name);
         List<String> program = new ArrayList<>(SelfCommand.command());
         // As on the machines, the optimizing compiler would cost more time than it saves.
         program.add(1, "-XX:TieredStopAtLevel=1");
         program.addAll(List.of(DemoCommand.PLATFORM, directory.toString()));
         program.addAll(options);
+        IsolationMode mode = IsolationMode.best();
+        if (mode != IsolationMode.LOOPBACK && !holdsLab(mode, temporary)) {
+            program.addAll(
+                    0, List.of("unshare", "--mount", "sh", "-c", ON_TMPFS, directory.toString()));
+        }
         // Use a separate session: Ctrl-C reaches only this process, which then stops the child
         // gracefully.
-        List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
-        command.addAll(IsolationMode.best().command(ScopedDirectory.command(directory, program)));
+        Path setsid = SystemPrograms.find("setsid", "util-linux");
+        List<String> command = new ArrayList<>(List.of(setsid.toString(), "--wait"));
+        command.addAll(mode.command(ScopedDirectory.command(directory, program)));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectOutput(ProcessBuilder.Redirect.INHERIT)
@@ -69,6 +82,18 @@ final class PlatformDemo {
         Process demo = builder.start();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(demo)));
         return demo.waitFor();
+    }
+
+    /** Returns whether the file system of a directory allows overlays and the start of programs. */
+    private static boolean holdsLab(IsolationMode mode, Path directory) throws IOException {
+        Path trial = Files.createTempFile(directory, "aplomb-demo-", "");
+        try {
+            Files.setPosixFilePermissions(trial, PosixFilePermissions.fromString("rwx------"));
+            return Files.isExecutable(trial)
+                    && HostSupport.whyUnsuitable(mode, directory).isEmpty();
+        } finally {
+            Files.delete(trial);
+        }
     }
 
     /**
@@ -97,9 +122,9 @@ final class PlatformDemo {
         ParentDeathWatcher.watch();
         DemoOutput output = new DemoOutput(out, System.nanoTime());
         Settings settings = new Settings(directory, DemoFiles.launcher(), List.of(), output::event);
-        Optional<String> refusal = IsolationMode.whyNoNetworks();
-        if (refusal.isPresent()) {
-            return LoopbackDemo.run(settings, refusal.get(), output);
+        HostSupport host = HostSupport.probe();
+        if (host.obstacle().isPresent()) {
+            return LoopbackDemo.run(settings, host, output);
         }
         Map<String, String> journalHere =
                 Map.of(EventDirectory.VARIABLE, LabEvents.ofSupervisor(directory).toString());

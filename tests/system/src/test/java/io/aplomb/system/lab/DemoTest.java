@@ -1,17 +1,22 @@
 package io.aplomb.system.lab;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.system.Launcher;
+import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the introductory demonstration. */
 @Timeout(600)
@@ -51,13 +56,22 @@ class DemoTest {
             throws Exception {
         Files.createSymbolicLink(programs.resolve("unshare"), Path.of("/bin/false"));
         ProcessBuilder builder = DemoRun.asRoot(directory).builder();
+        // Root is not advised to use sudo.
+        builder.command()
+                .addAll(
+                        0,
+                        List.of(
+                                RequiredTool.path("unshare").toString(),
+                                "--map-user=1000",
+                                "--map-group=1000"));
         builder.environment().put("PATH", programs + ":" + System.getenv("PATH"));
         Process demo = builder.start();
         try (BufferedReader output = demo.inputReader()) {
             assertThat(output.readAllAsString())
                     .contains(
                             "may not create network namespaces",
-                            "sudo %s demo".formatted(Launcher.built()),
+                            "sudo %s demo"
+                                    .formatted(ShellQuoting.quoted(Launcher.built().toString())),
                             "Left out: ")
                     .containsPattern("the loss of the load balancer rp1 +0 of \\d+ +web[23]");
         }

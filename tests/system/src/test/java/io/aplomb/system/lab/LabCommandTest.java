@@ -1,9 +1,10 @@
 package io.aplomb.system.lab;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.aplomb.system.DocumentedFile;
 import io.aplomb.system.Launcher;
@@ -11,6 +12,15 @@ import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -19,13 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests {@code aplomb lab} as described in docs/getting-started/lab.md. */
 @Timeout(300)
@@ -40,6 +43,21 @@ class LabCommandTest {
     /** Command prefix for running as an unprivileged user. */
     private static final List<String> NO_RIGHTS =
             List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups");
+
+    /** Runs a command where directories and a file are mounted below those that a lab overlays. */
+    private static final String WITH_MOUNTS =
+            """
+            mount -t tmpfs -o mode=755 tmpfs /var/log
+            mkdir '/var/log/a b' /var/log/private
+            mount -t tmpfs -o mode=700 tmpfs /var/log/private
+            mount -t tmpfs -o mode=755 tmpfs '/var/log/a b'
+            mkdir '/var/log/a b/c'
+            mount -t tmpfs tmpfs '/var/log/a b/c'
+            echo host >'/var/log/a b/c/file'
+            chmod -R a+rX '/var/log/a b'
+            mount --bind /etc/passwd /etc/passwd
+            exec "$@"
+            """;
 
     private static final Pattern PUBLISHED = Pattern.compile("http://127\\.0\\.0\\.1:\\d+/");
 
@@ -137,23 +155,34 @@ class LabCommandTest {
     }
 
     @Test
-    void topologyOfThePage_worksForAnOrdinaryUser() throws Exception {
-        playTopologyOfThePage("");
+    void topologyOfThePage_worksForAnOrdinaryUser_whateverIsMounted() throws Exception {
+        playTopologyOfThePage(List.of("unshare", "--mount", "sh", "-ec", WITH_MOUNTS, "sh"), "");
+
+        must(NO_RIGHTS, "aplomb lab exec web1 grep -q ^root: /etc/passwd");
+        must(NO_RIGHTS, "aplomb lab exec web1 touch /etc/own '/var/log/a b/c/own'");
+        must(NO_RIGHTS, "aplomb lab kill web1 && aplomb lab start web1");
+        assertThat(must(NO_RIGHTS, "aplomb lab exec web1 ls /etc/own '/var/log/a b/c'"))
+                .endsWith("file\nown\n");
+        assertThat(must(NO_RIGHTS, "aplomb lab exec pc ls '/var/log/a b/c'")).isEqualTo("file\n");
+        assertThat(Path.of("/etc/own")).doesNotExist();
     }
 
     @Test
     void topologyOfThePage_worksWithoutNetworks() throws Exception {
-        playTopologyOfThePage(" --loopback");
+        playTopologyOfThePage(List.of(), " --loopback");
     }
 
-    private void playTopologyOfThePage(String option) throws Exception {
+    /** Starts the lab as an ordinary user, through a command prefix that root runs. */
+    private void playTopologyOfThePage(List<String> prefix, String option) throws Exception {
         Files.setAttribute(directory, "unix:uid", NOBODY);
         assumeTrue(
                 run(NO_RIGHTS, "aplomb --version").exitCode() == 0,
                 "other users may not read the project's directory");
         Path file = directory.resolve("my.yaml");
         Files.writeString(file, DocumentedFile.text(PAGE, "my.yaml"));
-        String status = must(NO_RIGHTS, "aplomb lab up " + file + option);
+        List<String> starter = new ArrayList<>(prefix);
+        starter.addAll(NO_RIGHTS);
+        String status = must(starter, "aplomb lab up " + file + option);
         String url =
                 PUBLISHED
                         .matcher(status)

@@ -10,6 +10,10 @@ fi
 program=$(readlink -f "$(command -v aplomb)")
 programs=${PROGRES_POSTGRESQL:-${program%/*}/examples/progres/target/platform/postgresql/bin}
 [ -x "$programs/postgres" ] || exit 0
+"$programs/postgres" --version || {
+  echo "$programs/postgres does not start. It needs the GNU C and C++ libraries: the packages libc6, libgcc-s1 and libstdc++6."
+  exit 1
+}
 
 # The server's account may be unable to reach the project's directory.
 mkdir -p /usr/local/pgsql

@@ -1,0 +1,29 @@
+package io.aplomb.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Tests the report of what a host lacks for a lab. */
+final class HostSupportTest {
+    @TempDir private Path directory;
+
+    @Test
+    void missingPrograms_areNamedWithTheirPackages() throws IOException {
+        for (String present :
+                List.of("find", "grep", "hostname", "mount", "sed", "setsid", "unshare")) {
+            Files.createSymbolicLink(directory.resolve(present), Path.of("/bin/sh"));
+        }
+
+        assertThat(HostSupport.missingPrograms(directory.toString()))
+                .containsExactly(
+                        "ip is not installed; install the package iproute2",
+                        "nsenter is not installed; install the package util-linux");
+    }
+}
