@@ -9,6 +9,7 @@ import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,6 +102,17 @@ public record HostSupport(IsolationMode mode, Optional<String> obstacle, boolean
                         error ->
                                 "%s cannot hold the upper directory of an overlay (%s)"
                                         .formatted(directory, error));
+    }
+
+    /** Returns whether a writable directory is on a file system without the option noexec. */
+    public static boolean allowsPrograms(Path directory) throws IOException {
+        Path trial = Files.createTempFile(directory, "aplomb-trial-", "");
+        try {
+            Files.setPosixFilePermissions(trial, PosixFilePermissions.fromString("rwx------"));
+            return Files.isExecutable(trial);
+        } finally {
+            Files.delete(trial);
+        }
     }
 
     /** Returns a message for each program that is not on a search path. */

@@ -13,6 +13,7 @@ import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.PlacedFile;
 import io.aplomb.lab.topology.MachinePlan.Runs;
 import io.aplomb.lab.topology.Topology;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,6 +157,11 @@ public final class Lab implements AutoCloseable {
         machine.setVariable(
                 SHARED_DISK,
                 Files.createDirectories(settings.directory().resolve("shared-disk")).toString());
+        if (hasNetworks()
+                && !HostSupport.allowsPrograms(Path.of(System.getProperty("java.io.tmpdir")))) {
+            // A load balancer loads its native library from that directory.
+            machine.addJavaOption("-Djava.io.tmpdir=/run");
+        }
         plan.services().forEach(machine.services()::add);
         if (settings.disks()) {
             machine.addDisk();

@@ -4,6 +4,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.loopback.LoopbackRewriter;
 import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.linux.netlink.Network;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -185,6 +186,11 @@ public final class LabMachine {
     /** Sets an environment variable for all programs started from now on. */
     public void setVariable(String variable, String value) {
         environment.put(variable, value);
+    }
+
+    /** Adds a JVM option, which has no spaces, for all of Aplomb's programs started from now on. */
+    public void addJavaOption(String option) {
+        environment.merge(JAVA_OPTIONS, option, (earlier, added) -> earlier + " " + added);
     }
 
     public boolean isOn() {

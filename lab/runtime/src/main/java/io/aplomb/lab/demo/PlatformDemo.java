@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -86,14 +85,8 @@ final class PlatformDemo {
 
     /** Returns whether the file system of a directory allows overlays and the start of programs. */
     private static boolean holdsLab(IsolationMode mode, Path directory) throws IOException {
-        Path trial = Files.createTempFile(directory, "aplomb-demo-", "");
-        try {
-            Files.setPosixFilePermissions(trial, PosixFilePermissions.fromString("rwx------"));
-            return Files.isExecutable(trial)
-                    && HostSupport.whyUnsuitable(mode, directory).isEmpty();
-        } finally {
-            Files.delete(trial);
-        }
+        return HostSupport.allowsPrograms(directory)
+                && HostSupport.whyUnsuitable(mode, directory).isEmpty();
     }
 
     /**
