@@ -2,6 +2,8 @@ package io.aplomb.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Executables;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +20,7 @@ final class HostSupportTest {
     void missingPrograms_areNamedWithTheirPackages() throws IOException {
         for (String present :
                 List.of("find", "grep", "hostname", "mount", "sed", "setsid", "unshare")) {
-            Files.createSymbolicLink(directory.resolve(present), Path.of("/bin/sh"));
+            Executables.make(Files.createFile(directory.resolve(present)));
         }
 
         assertThat(HostSupport.missingPrograms(directory.toString()))
