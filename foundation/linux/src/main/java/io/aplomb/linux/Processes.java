@@ -6,7 +6,6 @@ import static io.aplomb.linux.Libc.errno;
 import static io.aplomb.linux.Libc.impossible;
 import static io.aplomb.linux.Libc.intFunction;
 import static io.aplomb.linux.Libc.optionalIntFunction;
-
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;

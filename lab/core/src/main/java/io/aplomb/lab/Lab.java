@@ -13,7 +13,6 @@ import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.PlacedFile;
 import io.aplomb.lab.topology.MachinePlan.Runs;
 import io.aplomb.lab.topology.Topology;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,14 +3,12 @@ package io.aplomb.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Executables;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the report of what a host lacks for a lab. */
 final class HostSupportTest {

@@ -12,7 +12,6 @@ import io.aplomb.linux.PathTrustCheck;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.netty.channel.epoll.Epoll;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,6 @@ import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.SystemCallException;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.lab.loopback.LoopbackRewriter;
 import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.linux.netlink.Network;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,6 @@ package io.aplomb.lab.machine;
 import io.aplomb.lab.loopback.LoopbackRewriter;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -22,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sandbox without namespaces. Programs run directly on the host, an environment variable marks the

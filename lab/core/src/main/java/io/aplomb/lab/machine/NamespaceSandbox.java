@@ -3,9 +3,6 @@ package io.aplomb.lab.machine;
 import io.aplomb.lab.net.BridgeNetworks;
 import io.aplomb.lab.net.NetworkThread;
 import io.aplomb.linux.Namespaces;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sandbox made of network, mount, PID, IPC and UTS namespaces. */
 final class NamespaceSandbox implements Sandbox {

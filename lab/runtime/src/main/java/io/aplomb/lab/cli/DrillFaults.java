@@ -4,7 +4,6 @@ import io.aplomb.lab.Lab;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.platform.drill.Injection;
-
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;

@@ -7,7 +7,6 @@ import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Processes;
 import io.aplomb.platform.apply.Source;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

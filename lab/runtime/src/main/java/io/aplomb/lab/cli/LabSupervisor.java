@@ -9,7 +9,6 @@ import io.aplomb.lab.Lab.Settings;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Descriptors;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;

@@ -10,7 +10,6 @@ import io.aplomb.lab.Lab;
 import io.aplomb.lab.cli.DemoFiles;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.Topologies;
-
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -15,7 +15,6 @@ import io.aplomb.lab.cli.LabEvents;
 import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.lab.cli.PublishedPorts;
 import io.aplomb.lab.cli.ScopedDirectory;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;

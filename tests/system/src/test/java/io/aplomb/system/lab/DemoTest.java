@@ -1,22 +1,19 @@
 package io.aplomb.system.lab;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.system.Launcher;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the introductory demonstration. */
 @Timeout(600)
