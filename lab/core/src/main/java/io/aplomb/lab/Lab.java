@@ -156,6 +156,11 @@ public final class Lab implements AutoCloseable {
         machine.setVariable(
                 SHARED_DISK,
                 Files.createDirectories(settings.directory().resolve("shared-disk")).toString());
+        if (hasNetworks()
+                && !HostSupport.allowsPrograms(Path.of(System.getProperty("java.io.tmpdir")))) {
+            // A load balancer loads its native library from that directory.
+            machine.addJavaOption("-Djava.io.tmpdir=/run");
+        }
         plan.services().forEach(machine.services()::add);
         if (settings.disks()) {
             machine.addDisk();

@@ -45,6 +45,8 @@ public final class Unpack {
             }
         }
         Files.writeString(done, archive.getFileName() + "\n");
+        // The server may run under another account, whatever the umask of the build is.
+        MakeReadable.main(new String[] {target.toString()});
     }
 
     private static Path only(Path directory) throws IOException {

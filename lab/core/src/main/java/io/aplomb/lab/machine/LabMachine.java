@@ -187,6 +187,11 @@ public final class LabMachine {
         environment.put(variable, value);
     }
 
+    /** Adds a JVM option, which has no spaces, for all of Aplomb's programs started from now on. */
+    public void addJavaOption(String option) {
+        environment.merge(JAVA_OPTIONS, option, (earlier, added) -> earlier + " " + added);
+    }
+
     public boolean isOn() {
         return init != 0;
     }

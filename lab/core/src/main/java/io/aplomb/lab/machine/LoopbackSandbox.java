@@ -79,7 +79,7 @@ final class LoopbackSandbox implements Sandbox {
         Path script = directory.resolve("guard");
         install("loopback-guard", script);
         Process started =
-                new ProcessBuilder("setsid", script.toString(), marker())
+                new ProcessBuilder("setsid", "sh", script.toString(), marker())
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("boot.log").toFile())
                         .start();

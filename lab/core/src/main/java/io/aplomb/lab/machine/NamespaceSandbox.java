@@ -57,6 +57,7 @@ final class NamespaceSandbox implements Sandbox {
         List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount", "--uts"));
         command.addAll(List.of("--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"));
         command.addAll(List.of("sh", script.toString(), name, directory.toString()));
+        command.add(System.getProperty("java.home"));
         layers.forEach(layer -> command.add(layer.toString()));
         Path errorLog = directory.resolve("boot.log");
         Process started = new ProcessBuilder(command).redirectError(errorLog.toFile()).start();

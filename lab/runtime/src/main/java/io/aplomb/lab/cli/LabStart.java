@@ -2,6 +2,7 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.process.SelfCommand;
+import io.aplomb.lab.HostSupport;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Processes;
@@ -82,7 +83,8 @@ final class LabStart {
                 && options.mode() == IsolationMode.LOOPBACK) {
             throw new IOException(
                     "the lab of a platform file needs networks"
-                            + IsolationMode.whyNoNetworks()
+                            + HostSupport.probe()
+                                    .obstacle()
                                     .map(reason -> ", but " + reason)
                                     .orElse(""));
         }
@@ -97,7 +99,7 @@ final class LabStart {
                     "%s is up already; `aplomb lab down %s` ends it, --name starts another one"
                             .formatted(lab, lab));
         }
-        Path directory = labs.create().directory(lab);
+        Path directory = labs.create(options.mode()).directory(lab);
         Process supervisor = startSupervisor(directory, topologyName, options);
         try (BufferedReader lines = supervisor.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {

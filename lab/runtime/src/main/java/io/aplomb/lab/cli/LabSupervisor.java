@@ -2,6 +2,7 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.host.events.EventDirectory;
 import io.aplomb.host.events.EventJournal;
+import io.aplomb.lab.HostSupport;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.lab.Lab.Settings;
@@ -96,7 +97,7 @@ final class LabSupervisor {
     private Lab lab(Topology topology, Settings settings) throws IOException {
         return options.mode() == IsolationMode.LOOPBACK
                 ? Lab.onLoopback(
-                        topology, settings, IsolationMode.whyNoNetworks().orElse(REQUESTED_REASON))
+                        topology, settings, HostSupport.probe().obstacle().orElse(REQUESTED_REASON))
                 : Lab.up(topology, settings);
     }
 
