@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * A seeded generator of odd, malformed and oversized HTTP/1 requests, none of which may make a
- * server answer 500. The property {@code aplomb.requests} multiplies their number. Not thread-safe.
+ * server answer 500. {@link Seeds#rounds} scales their number. Not thread-safe.
  */
 public final class HostileRequests {
     private static final int TIMEOUT_MS = 30_000;
@@ -101,9 +101,9 @@ public final class HostileRequests {
     }
 
     /** Sends requests to a port of the loopback address, and returns the first that got a 500. */
-    public List<String> internalErrors(int port, int count) throws IOException {
+    public List<String> internalErrors(int port, int fullCount) throws IOException {
         List<String> found = new ArrayList<>();
-        int total = count * Integer.getInteger("aplomb.requests", 1);
+        int total = Seeds.rounds(fullCount);
         for (int i = 0; i < total && found.size() < MAX_REPORTED; i++) {
             String request = next();
             if (statusLine(port, request).startsWith(" 500", "HTTP/1.1".length())) {

@@ -1,7 +1,6 @@
-/**
- * Shared test support: virtual clock, seeded forAll, scripted clients and servers. Never shipped.
- */
+/** Shared test support: virtual clock, seeds, scripted clients and servers. Never shipped. */
 @NullMarked
 package io.aplomb.testkit;
 
 import org.jspecify.annotations.NullMarked;
+

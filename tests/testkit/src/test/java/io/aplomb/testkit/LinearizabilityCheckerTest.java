@@ -92,14 +92,16 @@ class LinearizabilityCheckerTest {
      */
     @Test
     void generatedHistory_isLinearizable_unlessAResponseIsAltered() {
-        for (int seed = 0; seed < 200; seed++) {
-            Random random = new Random(seed);
-            LinearizabilityChecker right = new LinearizabilityChecker();
-            LinearizabilityChecker wrong = new LinearizabilityChecker();
-            make(random, right, wrong);
-            assertThat(right.violation("")).as("seed %d", seed).isEmpty();
-            assertThat(wrong.violation("")).as("seed %d", seed).isPresent();
-        }
+        Seeds.of(200).forEach(LinearizabilityCheckerTest::checkGeneratedHistory);
+    }
+
+    private static void checkGeneratedHistory(int seed) {
+        Random random = new Random(seed);
+        LinearizabilityChecker right = new LinearizabilityChecker();
+        LinearizabilityChecker wrong = new LinearizabilityChecker();
+        make(random, right, wrong);
+        assertThat(right.violation("")).isEmpty();
+        assertThat(wrong.violation("")).isPresent();
     }
 
     private static void make(
