@@ -10,13 +10,17 @@ import io.aplomb.console.api.ActionOperations.NewWeight;
 import io.aplomb.console.api.ConfigurationOperations.ApplyRequest;
 import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Request;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for everything that parses client input. The committed inputs run with every build;
@@ -33,6 +37,12 @@ class RequestFuzzTest {
     private static final List<Class<? extends Record>> BODIES =
             List.of(ApplyRequest.class, NewWeight.class, NewToken.class);
 
+    @Test
+    void request_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "request", this::request);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void request(byte[] input) throws HttpStatusException {
         String[] lines = new String(input, StandardCharsets.ISO_8859_1).split("\n", 6);

@@ -1,7 +1,11 @@
 package io.aplomb.http;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
+import java.io.IOException;
 import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for the message parsers. Every build replays the committed inputs; to search for new
@@ -14,6 +18,12 @@ class HttpHeadFuzzTest {
     private static final int RELAXED = 1;
     private static final int RESPONSE = 2;
 
+    @Test
+    void head_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "head", this::head);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void head(byte[] input) {
         if (input.length < 2) {

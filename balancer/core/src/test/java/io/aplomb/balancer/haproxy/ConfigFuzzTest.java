@@ -12,9 +12,13 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.ConfigToken;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for the configuration reader: for any input, it must terminate, throw nothing, and
@@ -23,6 +27,12 @@ import java.util.Map;
  */
 class ConfigFuzzTest {
 
+    @Test
+    void read_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "read", this::read);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void read(byte[] input) {
         String text = new String(input, StandardCharsets.ISO_8859_1);

@@ -10,8 +10,12 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for the nginx loader: for any input, it must terminate, throw nothing, and report
@@ -38,6 +42,12 @@ class NginxFuzzTest {
         }
     }
 
+    @Test
+    void load_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "load", this::load);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void load(byte[] input) {
         ConfigSource source =

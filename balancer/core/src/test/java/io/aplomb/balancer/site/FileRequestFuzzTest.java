@@ -7,7 +7,11 @@ import io.aplomb.balancer.expr.convert.PathText;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.DocumentRoot;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
+import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** No request names a file outside its root, or bytes outside its file. */
 class FileRequestFuzzTest {
@@ -15,7 +19,13 @@ class FileRequestFuzzTest {
     private static final String LOCATION = "/img";
     private static final long SIZE_BYTES = 1_000;
 
+    @Test
+    void path_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "path", this::path);
+    }
+
     /** The location lacks the alias's final slash, a common mistake that exposes the parent. */
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void path(byte[] input) {
         String target = ByteStrings.text(input);
@@ -42,6 +52,12 @@ class FileRequestFuzzTest {
         return lowest;
     }
 
+    @Test
+    void range_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "range", this::range);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void range(byte[] input) {
         List<ByteRange> ranges =

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.Seeds;
+import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -133,6 +136,12 @@ class PathMappingFuzzTest {
         server.close();
     }
 
+    @Test
+    void request_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "request", this::request);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void request(byte[] input) throws IOException {
         if (input.length == 0 || input.length > 200) {
@@ -152,7 +161,7 @@ class PathMappingFuzzTest {
     @Test
     void request_randomSegments_getsNoProtectedFile() throws IOException {
         SplittableRandom random = new SplittableRandom(26);
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < Seeds.rounds(1_000); i++) {
             StringBuilder target = new StringBuilder(STARTS.get(random.nextInt(STARTS.size())));
             random.ints(random.nextInt(5), 0, PIECES.size())
                     .forEach(at -> target.append(PIECES.get(at)));

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.aplomb.balancer.engine.FuzzInputs;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,13 +13,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for PROXY protocol headers. Every build replays the committed inputs; to search for
@@ -30,21 +27,12 @@ class ProxyHeaderFuzzTest {
     /** Events and data that the handler after the reader receives. */
     private record Seen(List<Object> events, String payload, boolean open) {}
 
-    private static List<Path> inputs() throws IOException {
-        return FuzzInputs.of(ProxyHeaderFuzzTest.class, "header");
+    @Test
+    void header_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "header", this::header);
     }
 
-    @ParameterizedTest
-    @MethodSource("inputs")
-    void input_committed_keepsTheInvariants(Path file) throws Exception {
-        header(Files.readAllBytes(file));
-    }
-
-    @EnabledIfEnvironmentVariable(
-            named = "JAZZER_FUZZ",
-            matches = "1",
-            disabledReason =
-                    "only the committed inputs ran; set JAZZER_FUZZ=1 to search for new ones")
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void header(byte[] input) {
         if (input.length < 2) {

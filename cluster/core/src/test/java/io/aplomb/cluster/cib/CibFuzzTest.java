@@ -6,8 +6,12 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for the reader. For any text, it must terminate without throwing, return a tree
@@ -17,6 +21,12 @@ import java.util.Optional;
  */
 class CibFuzzTest {
 
+    @Test
+    void read_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "read", this::read);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void read(byte[] input) {
         check(new String(input, StandardCharsets.UTF_8));

@@ -6,9 +6,13 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.testkit.FuzzInputs;
+import io.aplomb.testkit.WhenFuzzing;
 import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
 import io.aplomb.vip.keepalived.compile.LoadResult;
+import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for the whole parser. For any input it must terminate without throwing, and every
@@ -30,6 +34,12 @@ class KeepalivedFuzzTest {
         }
     }
 
+    @Test
+    void load_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "load", this::load);
+    }
+
+    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void load(byte[] input) {
         LoadResult result =

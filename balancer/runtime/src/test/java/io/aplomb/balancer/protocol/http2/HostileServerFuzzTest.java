@@ -5,25 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.BugDetectors;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.aplomb.balancer.engine.FuzzInputs;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.transport.PipelineErrors;
+import io.aplomb.testkit.FuzzInputs;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.WhenFuzzing;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Fuzz target for the frames of an HTTP/2 server. Inputs are replayed and searched for as in {@link
@@ -61,21 +57,12 @@ class HostileServerFuzzTest {
         origin.close();
     }
 
-    private static List<Path> inputs() throws IOException {
-        return FuzzInputs.of(HostileServerFuzzTest.class, "frames");
+    @Test
+    void frames_committedInputs_keepTheInvariants() throws IOException {
+        FuzzInputs.replay(getClass(), "frames", HostileServerFuzzTest::check);
     }
 
-    @ParameterizedTest
-    @MethodSource("inputs")
-    void input_committed_keepsTheInvariants(Path file) throws Exception {
-        check(Files.readAllBytes(file));
-    }
-
-    @EnabledIfEnvironmentVariable(
-            named = "JAZZER_FUZZ",
-            matches = "1",
-            disabledReason =
-                    "only the committed inputs ran; set JAZZER_FUZZ=1 to search for new ones")
+    @WhenFuzzing
     @FuzzTest(maxDuration = "180s")
     void frames(byte[] input) throws Exception {
         try (var _ = BugDetectors.allowNetworkConnections()) {
