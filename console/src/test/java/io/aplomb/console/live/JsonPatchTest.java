@@ -7,29 +7,28 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import io.aplomb.testkit.Seeds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class JsonPatchTest {
 
-    private static final int TREES = 5_000;
     private static final int DEPTH = 4;
     private static final List<String> NAMES = List.of("name", "a", "b/c", "d~1", "");
 
     @Test
     void patch_transformsTheFirstTreeIntoTheSecond() {
-        for (int seed = 0; seed < TREES; seed++) {
-            Random random = new Random(seed);
-            JsonElement before = tree(random, DEPTH);
-            JsonElement after =
-                    random.nextInt(4) == 0 ? tree(random, DEPTH) : changed(before, random);
-            JsonArray patch = JsonPatch.between(before, after);
-            assertThat(patched(before.deepCopy(), patch))
-                    .as("seed %d: %s", seed, patch)
-                    .isEqualTo(after);
-            assertThat(patch.isEmpty()).isEqualTo(before.equals(after));
-        }
+        Seeds.of(5_000).forEach(JsonPatchTest::patchRandomTree);
+    }
+
+    private static void patchRandomTree(int seed) {
+        Random random = new Random(seed);
+        JsonElement before = tree(random, DEPTH);
+        JsonElement after = random.nextInt(4) == 0 ? tree(random, DEPTH) : changed(before, random);
+        JsonArray patch = JsonPatch.between(before, after);
+        assertThat(patched(before.deepCopy(), patch)).as("%s", patch).isEqualTo(after);
+        assertThat(patch.isEmpty()).isEqualTo(before.equals(after));
     }
 
     @Test

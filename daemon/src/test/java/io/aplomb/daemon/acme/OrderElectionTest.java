@@ -7,6 +7,7 @@ import io.aplomb.balancer.tls.acme.AcmeReport;
 import io.aplomb.balancer.tls.acme.AcmeReport.Challenge;
 import io.aplomb.balancer.tls.acme.AcmeReport.Phase;
 import io.aplomb.daemon.acme.BalancerState.Entry;
+import io.aplomb.testkit.Seeds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,33 +23,33 @@ class OrderElectionTest {
     /** Each machine reads the store, commits, and reads again, and the steps interleave. */
     @Test
     void machines_inAnyInterleaving_orderOneAtATime_andAllGetTheirTurn() {
-        for (int seed = 0; seed < 500; seed++) {
-            Random random = new Random(seed);
-            Map<String, BalancerState> store = new HashMap<>();
-            Map<String, BalancerState> uncommitted = new HashMap<>();
-            Map<String, Phase> phases = new HashMap<>();
-            MACHINES.forEach(each -> phases.put(each, Phase.WAITING));
-            for (int step = 0; step < 300; step++) {
-                String machine = MACHINES.get(random.nextInt(MACHINES.size()));
-                OrderElection election = new OrderElection(machine, store);
-                if (!uncommitted.containsKey(machine)) {
-                    if (phases.get(machine) == Phase.ORDERING && random.nextInt(3) == 0) {
-                        phases.put(machine, Phase.IDLE);
-                    }
-                    uncommitted.put(
-                            machine, election.publish(report(requireNonNull(phases.get(machine)))));
-                    continue;
+        Seeds.of(500).forEach(OrderElectionTest::interleave);
+    }
+
+    private static void interleave(int seed) {
+        Random random = new Random(seed);
+        Map<String, BalancerState> store = new HashMap<>();
+        Map<String, BalancerState> uncommitted = new HashMap<>();
+        Map<String, Phase> phases = new HashMap<>();
+        MACHINES.forEach(each -> phases.put(each, Phase.WAITING));
+        for (int step = 0; step < 300; step++) {
+            String machine = MACHINES.get(random.nextInt(MACHINES.size()));
+            OrderElection election = new OrderElection(machine, store);
+            if (!uncommitted.containsKey(machine)) {
+                if (phases.get(machine) == Phase.ORDERING && random.nextInt(3) == 0) {
+                    phases.put(machine, Phase.IDLE);
                 }
-                store.put(machine, uncommitted.remove(machine));
-                if (election.update(ID, null).mayOrder()) {
-                    phases.replace(machine, Phase.WAITING, Phase.ORDERING);
-                }
-                assertThat(phases.values().stream().filter(Phase.ORDERING::equals))
-                        .as("seed %d", seed)
-                        .hasSizeLessThan(2);
+                uncommitted.put(
+                        machine, election.publish(report(requireNonNull(phases.get(machine)))));
+                continue;
             }
-            assertThat(phases.values()).as("seed %d", seed).containsOnly(Phase.IDLE);
+            store.put(machine, uncommitted.remove(machine));
+            if (election.update(ID, null).mayOrder()) {
+                phases.replace(machine, Phase.WAITING, Phase.ORDERING);
+            }
+            assertThat(phases.values().stream().filter(Phase.ORDERING::equals)).hasSizeLessThan(2);
         }
+        assertThat(phases.values()).containsOnly(Phase.IDLE);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.document.Rollout;
 import io.aplomb.daemon.config.SimulatedMachines.Machine;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a rollout reaches all machines or none, whatever interrupts it. */
 class RolloutSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 20);
+
     private static final int STEPS = 120;
 
     @TempDir private Path root;
@@ -43,23 +44,23 @@ class RolloutSimulationTest {
     }
 
     @Test
-    void machines_underRandomFaults_converge_andKeepAnUnhealthyTextOnNone() throws IOException {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-            SimulatedMachines machines = started(root.resolve("" + seed), "lb1", "lb2", "lb3");
-            for (int step = 0; step < STEPS; step++) {
-                randomStep(machines, random, "text " + step);
-            }
-            machines.effectsLeft = Integer.MAX_VALUE;
-            machines.all.forEach(each -> each.online = true);
-            machines.settle();
+    void machines_underRandomFaults_converge_andKeepAnUnhealthyTextOnNone() {
+        Seeds.of(20).forEach(this::simulate);
+    }
 
-            assertThat(machines.document().running()).as("seed %d", seed).isEmpty();
-            assertThat(machines.document().history().toString())
-                    .as("seed %d", seed)
-                    .doesNotContain("sick");
-            assertConverged(machines, "seed " + seed);
+    private void simulate(int seed) throws IOException {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        SimulatedMachines machines = started(root.resolve("" + seed), "lb1", "lb2", "lb3");
+        for (int step = 0; step < STEPS; step++) {
+            randomStep(machines, random, "text " + step);
         }
+        machines.effectsLeft = Integer.MAX_VALUE;
+        machines.all.forEach(each -> each.online = true);
+        machines.settle();
+
+        assertThat(machines.document().running()).isEmpty();
+        assertThat(machines.document().history().toString()).doesNotContain("sick");
+        assertConverged(machines, "at the end");
     }
 
     private static void randomStep(SimulatedMachines machines, Random random, String text)

@@ -2,6 +2,7 @@ package io.aplomb.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +10,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ChunkedDecoderTest {
-    private static final int ROUNDS = 300;
 
     private final ChunkedDecoder decoder = new ChunkedDecoder();
 
@@ -35,18 +35,16 @@ class ChunkedDecoderTest {
      */
     @Test
     void randomBody_inRandomPieces_decodesToItsPayload() {
-        for (int seed = 0; seed < ROUNDS; seed++) {
-            Random random = new Random(seed);
-            StringBuilder payload = new StringBuilder();
-            String body = randomBody(random, payload);
+        Seeds.of(300).forEach(this::decodeRandomBody);
+    }
 
-            assertThat(decodeInPieces(body, new Random(seed)))
-                    .as("seed %d", seed)
-                    .isEqualTo(payload.toString());
-            assertThat(scanInPieces(body + "next", new Random(seed)))
-                    .as("seed %d", seed)
-                    .isEqualTo(body.length());
-        }
+    private void decodeRandomBody(int seed) {
+        Random random = new Random(seed);
+        StringBuilder payload = new StringBuilder();
+        String body = randomBody(random, payload);
+
+        assertThat(decodeInPieces(body, new Random(seed))).isEqualTo(payload.toString());
+        assertThat(scanInPieces(body + "next", new Random(seed))).isEqualTo(body.length());
     }
 
     private static String randomBody(Random random, StringBuilder payload) {

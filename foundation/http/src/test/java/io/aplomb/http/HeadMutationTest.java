@@ -1,6 +1,7 @@
 package io.aplomb.http;
 
 import io.aplomb.http.MessageTable.Row;
+import io.aplomb.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks {@link HeadInvariants} on seeded random mutations of the sample messages. */
 class HeadMutationTest {
-    private static final int ROUNDS = 20_000;
+
     private static final int MAX_MESSAGE_BYTES = 400;
     private static final byte[] MUTATIONS =
             "\r\n\t \0:,;?#@*/[]0159aAhH\u007f\u00e9".getBytes(StandardCharsets.ISO_8859_1);
@@ -18,20 +19,22 @@ class HeadMutationTest {
     @Test
     void message_randomlyMutated_keepsTheInvariants() {
         List<byte[]> messages = messages();
-        for (int seed = 0; seed < ROUNDS; seed++) {
-            Random random = new Random(seed);
-            byte[] message = messages.get(random.nextInt(messages.size())).clone();
-            for (int i = random.nextInt(4); i > 0; i--) {
-                message = mutate(random, message);
-            }
-            Compliance mode = random.nextBoolean() ? Compliance.STRICT : Compliance.RELAXED;
-            boolean request = random.nextInt(10) > 0 != startsLikeResponse(message);
-            int cut = random.nextInt(message.length + 1);
-            try {
-                new HeadInvariants(request, mode).check(message, cut);
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ", " + mode + ", cut " + cut, e);
-            }
+        Seeds.of(20_000).forEach(seed -> checkMutant(messages, seed));
+    }
+
+    private static void checkMutant(List<byte[]> messages, int seed) {
+        Random random = new Random(seed);
+        byte[] message = messages.get(random.nextInt(messages.size())).clone();
+        for (int i = random.nextInt(4); i > 0; i--) {
+            message = mutate(random, message);
+        }
+        Compliance mode = random.nextBoolean() ? Compliance.STRICT : Compliance.RELAXED;
+        boolean request = random.nextInt(10) > 0 != startsLikeResponse(message);
+        int cut = random.nextInt(message.length + 1);
+        try {
+            new HeadInvariants(request, mode).check(message, cut);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(mode + ", cut " + cut, e);
         }
     }
 

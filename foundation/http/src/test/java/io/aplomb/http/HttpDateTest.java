@@ -2,6 +2,7 @@ package io.aplomb.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,7 @@ class HttpDateTest {
         HttpDate date = new HttpDate();
         Random random = new Random(1);
         assertThat(date.format(EXAMPLE_SECOND)).isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < Seeds.rounds(1000); i++) {
             long second = random.nextLong(LAST_SECOND);
             assertThat(HttpDate.parse(date.format(second), 0)).hasValue(second);
         }

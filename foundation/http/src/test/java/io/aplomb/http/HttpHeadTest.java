@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.http.HeadParser.Result;
+import io.aplomb.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HttpHeadTest {
-    private static final int ROUNDS = 200;
+
     private static final int EDITS = 30;
     private static final FieldName X = FieldName.of("X-Test");
 
@@ -244,15 +245,17 @@ class HttpHeadTest {
     /** Compares random field edits with a reference list of strings. */
     @Test
     void randomEdits_matchAReferenceList() {
-        for (int seed = 0; seed < ROUNDS; seed++) {
-            Random random = new Random(seed);
-            received("GET / HTTP/1.1\r\nHost: h\r\nA: 1\r\nb:2\r\nC:  3 \r\nA: 4\r\n\r\n");
-            List<String[]> model = new ArrayList<>();
-            head.forEach((name, value) -> model.add(new String[] {name, value}));
-            for (int i = 0; i < EDITS; i++) {
-                editBoth(random, model);
-                assertSame(model, seed);
-            }
+        Seeds.of(200).forEach(this::editRandomly);
+    }
+
+    private void editRandomly(int seed) {
+        Random random = new Random(seed);
+        received("GET / HTTP/1.1\r\nHost: h\r\nA: 1\r\nb:2\r\nC:  3 \r\nA: 4\r\n\r\n");
+        List<String[]> model = new ArrayList<>();
+        head.forEach((name, value) -> model.add(new String[] {name, value}));
+        for (int i = 0; i < EDITS; i++) {
+            editBoth(random, model);
+            assertSame(model);
         }
     }
 
@@ -293,14 +296,13 @@ class HttpHeadTest {
         }
     }
 
-    private void assertSame(List<String[]> model, int seed) {
+    private void assertSame(List<String[]> model) {
         StringBuilder expected = new StringBuilder("get / http/1.1\r\n");
         for (String[] field : model) {
             expected.append(field[0]).append(':').append(field[1]).append("\r\n");
         }
         String wire = encoded();
         assertThat(wire.replace(": ", ":").toLowerCase(Locale.ROOT))
-                .as("seed %d", seed)
                 .isEqualTo(expected.append("\r\n").toString().toLowerCase(Locale.ROOT));
         assertThat(head.encodedBytes()).isBetween(wire.length(), wire.length() + 1);
     }

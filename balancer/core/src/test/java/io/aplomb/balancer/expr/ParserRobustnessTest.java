@@ -12,6 +12,7 @@ import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 final class ParserRobustnessTest {
 
-    private static final int ROUNDS = 20_000;
+    private static final int ROUNDS = Seeds.rounds(20_000);
     private static final SourcePosition START = new SourcePosition("fuzz", 3, 5);
 
     private final List<String> pieces = pieces();

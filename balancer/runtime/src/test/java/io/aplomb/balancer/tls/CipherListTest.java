@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.Seeds;
 import io.aplomb.testkit.SystemTest;
 import java.util.List;
 import java.util.Random;
@@ -45,7 +46,7 @@ class CipherListTest {
     @Test
     void evaluate_randomLists_agreeWithOpenSsl() throws Exception {
         Random random = new Random(1);
-        for (int round = 0; round < 60; round++) {
+        for (int round = 0; round < Seeds.rounds(60); round++) {
             StringJoiner list = new StringJoiner(":");
             for (int element = 0; element < 6; element++) {
                 String prefix = List.of("", "", "", "+", "-", "!").get(random.nextInt(6));

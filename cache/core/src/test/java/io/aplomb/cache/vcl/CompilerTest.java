@@ -3,6 +3,7 @@ package io.aplomb.cache.vcl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,7 +145,7 @@ class CompilerTest {
                 .isTrue();
     }
 
-    /** Mutates the examples token by token. A longer run takes -Dvcl.fuzz=N. */
+    /** Mutates the examples token by token. */
     @Test
     void load_mutatedPrograms_neverThrows() throws IOException {
         List<List<String>> seeds =
@@ -158,7 +159,7 @@ class CompilerTest {
                         .toList();
         Random random = new Random(23);
         int accepted = 0;
-        for (int i = 0; i < Integer.getInteger("vcl.fuzz", 4000); i++) {
+        for (int i = 0; i < Seeds.rounds(4000); i++) {
             List<String> tokens = new ArrayList<>(pick(seeds, random));
             for (int edits = 1 + random.nextInt(3); edits > 0 && tokens.size() > 1; edits--) {
                 int at = tokens.size() - 1 - random.nextInt(random.nextInt(tokens.size()) + 1);
@@ -173,7 +174,9 @@ class CompilerTest {
             Diagnostics diagnostics = host.load(String.join("", tokens));
             accepted += diagnostics.render().isEmpty() ? 1 : 0;
         }
-        assertThat(accepted).as("mutants that passed every stage").isPositive();
+        if (Seeds.isRepresentative()) {
+            assertThat(accepted).as("mutants that passed every stage").isPositive();
+        }
     }
 
     private static <T> T pick(List<T> list, Random random) {

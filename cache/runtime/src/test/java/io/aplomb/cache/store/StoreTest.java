@@ -12,6 +12,7 @@ import io.aplomb.cache.rules.StoredHead;
 import io.aplomb.cache.rules.Variant;
 import io.aplomb.http.HttpHead;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -30,11 +31,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class StoreTest {
     private static final int MEGABYTE = 1 << 20;
@@ -70,8 +73,18 @@ class StoreTest {
      * A store that is large enough holds exactly what the model does; a small one holds a subset.
      */
     @ParameterizedTest
-    @CsvSource({"1, 512", "2, 512", "3, 1", "4, 1"})
-    void randomOperations_agreeWithTheReferenceModel(long seed, long megabytes) {
+    @MethodSource("seedsAndSizes")
+    void randomOperations_agreeWithTheReferenceModel(int seed, long megabytes) {
+        Seeds.run(seed, _ -> operateRandomly(seed, megabytes));
+    }
+
+    static Stream<Arguments> seedsAndSizes() {
+        return Stream.concat(
+                Seeds.startingAt(1, 2).stream().mapToObj(seed -> Arguments.of(seed, 512)),
+                Seeds.startingAt(3, 2).stream().mapToObj(seed -> Arguments.of(seed, 1)));
+    }
+
+    private void operateRandomly(int seed, long megabytes) {
         store = new Store(new Store.Limits(megabytes * MEGABYTE, MEGABYTE, 10), clock);
         Random random = new Random(seed);
         Map<String, Version> stored = new HashMap<>();
@@ -117,7 +130,7 @@ class StoreTest {
                 String found = find(key, variant);
                 hits += found == null ? 0 : 1;
                 assertThat(Objects.equals(found, text) || (found == null && megabytes == 1))
-                        .as("seed %d, step %d", seed, step)
+                        .as("step %d", step)
                         .isTrue();
             }
             assertThat(store.usedBytes()).isLessThanOrEqualTo(megabytes * MEGABYTE);

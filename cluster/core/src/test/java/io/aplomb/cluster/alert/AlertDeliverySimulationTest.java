@@ -6,6 +6,7 @@ import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.cluster.alert.AlertDispatcher.Delivery;
 import io.aplomb.cluster.alert.AlertEvent.ActiveResource;
 import io.aplomb.cluster.alert.AlertFilter.Category;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * only across a leader change.
  */
 class AlertDeliverySimulationTest {
-    private static final int RUNS = 300;
+
     private static final int STEPS = 400;
     private static final long SECOND_NS = 1_000_000_000L;
 
@@ -148,19 +150,23 @@ class AlertDeliverySimulationTest {
 
     @Test
     void randomFaults_everyAlertIsDelivered_inOrder_duplicatedOnlyOnLeaderChange() {
-        int twice = 0;
-        for (long seed = 0; seed < RUNS; seed++) {
-            Simulation simulation = new Simulation(seed);
-            simulation.run();
+        AtomicLong twice = new AtomicLong();
+        Seeds.of(300)
+                .forEach(
+                        seed -> {
+                            Simulation simulation = new Simulation(seed);
+                            simulation.run();
 
-            assertThat(simulation.log.pending()).as("seed %d: undelivered", seed).isEmpty();
-            twice += events(seed, simulation);
-            causes(seed, simulation);
+                            assertThat(simulation.log.pending()).as("undelivered").isEmpty();
+                            twice.addAndGet(events(simulation));
+                            causes(simulation);
+                        });
+        if (Seeds.isRepresentative()) {
+            assertThat(twice.get()).as("storms that do no harm show nothing").isPositive();
         }
-        assertThat(twice).as("storms that do no harm show nothing").isPositive();
     }
 
-    private static int events(long seed, Simulation simulation) {
+    private static int events(Simulation simulation) {
         Map<Long, Integer> by = new HashMap<>();
         int twice = 0;
         long last = 0;
@@ -170,19 +176,19 @@ class AlertDeliverySimulationTest {
             if (received.leadership() > leadership) {
                 leadership = received.leadership();
             } else {
-                assertThat(number).as("seed %d: in order", seed).isGreaterThan(last);
+                assertThat(number).as("in order").isGreaterThan(last);
             }
             last = number;
             Integer before = by.put(number, received.leadership());
             if (before != null) {
                 twice++;
                 assertThat(before)
-                        .as("seed %d: %d twice by one leader", seed, number)
+                        .as("%d twice by one leader", number)
                         .isLessThan(received.leadership());
             }
         }
         assertThat(by.keySet())
-                .as("seed %d: events that were delivered", seed)
+                .as("events that were delivered")
                 .containsAll(
                         simulation.all.stream()
                                 .filter(AlertDeliverySimulationTest::isDelivered)
@@ -191,27 +197,25 @@ class AlertDeliverySimulationTest {
         return twice;
     }
 
-    private static void causes(long seed, Simulation simulation) {
+    private static void causes(Simulation simulation) {
         Set<Long> alarms = new HashSet<>();
         Set<Long> alert = new HashSet<>();
         for (Received received : simulation.received.getOrDefault("mail", List.of())) {
             received.message().records().forEach(each -> alert.add(each.number()));
             if (received.message().status() == Status.ALARM) {
-                assertThat(received.message().records())
-                        .as("seed %d: an alarm is one", seed)
-                        .hasSize(1);
+                assertThat(received.message().records()).as("an alarm is one").hasSize(1);
                 alarms.add(received.message().incident());
             }
         }
         assertThat(alarms)
-                .as("seed %d: alarms", seed)
+                .as("alarms")
                 .containsExactlyInAnyOrderElementsOf(
                         simulation.all.stream()
                                 .filter(AlertRecord::isCause)
                                 .map(AlertRecord::number)
                                 .toList());
         assertThat(alert)
-                .as("seed %d: all that came of it", seed)
+                .as("all that came of it")
                 .containsAll(simulation.all.stream().map(AlertRecord::number).toList());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,22 +55,22 @@ final class CibWriterTest {
 
     @Test
     void write_randomTrees_areReadBackTheSame() {
-        for (int seed = 0; seed < 200; seed++) {
-            Random random = new Random(seed);
-            Element cib =
-                    Element.of("cib", Map.of("validate-with", "none"))
-                            .withChild(random(random, "configuration", 4))
-                            .withChild(random(random, "status", 4));
-            Diagnostics diagnostics = new Diagnostics();
+        Seeds.of(200).forEach(CibWriterTest::writeAndRead);
+    }
 
-            String text = CibWriter.write(cib);
+    private static void writeAndRead(int seed) {
+        Random random = new Random(seed);
+        Element cib =
+                Element.of("cib", Map.of("validate-with", "none"))
+                        .withChild(random(random, "configuration", 4))
+                        .withChild(random(random, "status", 4));
+        Diagnostics diagnostics = new Diagnostics();
 
-            assertThat(
-                            CibReader.readAsWritten(text, "x", diagnostics)
-                                    .map(CibWriterTest::withoutLines))
-                    .as("seed %d: %s", seed, text)
-                    .hasValue(cib);
-        }
+        String text = CibWriter.write(cib);
+
+        assertThat(CibReader.readAsWritten(text, "x", diagnostics).map(CibWriterTest::withoutLines))
+                .as("%s", text)
+                .hasValue(cib);
     }
 
     private static Element random(Random random, String name, int depth) {

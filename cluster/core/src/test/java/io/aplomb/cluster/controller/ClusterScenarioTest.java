@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.controller.SimulatedCluster.Shape;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.TimingProfile;
+import io.aplomb.testkit.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,14 +23,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterScenarioTest {
     private static final int SEEDS = 10;
-    private static final int TIMING_SEEDS = Integer.getInteger("aplomb.seeds", 20);
+    private static final int TIMING_SEEDS = 20;
     private static final String VIP = "vip1";
     private static final long DAEMON_TIMEOUT_MS = 30_000;
 
-    private static void onEachSeed(int seeds, Shape shape, Consumer<SimulatedCluster> scenario) {
-        for (long seed = 1; seed <= seeds; seed++) {
-            scenario.accept(SimulatedCluster.started(seed, shape));
-        }
+    private static void onEachSeed(
+            int fullCount, Shape shape, Consumer<SimulatedCluster> scenario) {
+        Seeds.startingAt(1, fullCount)
+                .forEach(seed -> scenario.accept(SimulatedCluster.started(seed, shape)));
     }
 
     private static SimulatedNode other(SimulatedCluster cluster, SimulatedNode than) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.SimulatedCluster.Shape;
 import io.aplomb.cluster.model.TimingProfile;
+import io.aplomb.testkit.Seeds;
+import io.aplomb.testkit.SlowTest;
 import java.util.Random;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,27 +21,25 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterSimulationTest {
-    private static final int SEEDS_IN_BLOCK = Integer.getInteger("aplomb.seeds", 15);
-    private static final long FIRST_SEED = Long.getLong("aplomb.firstSeed", 1_000);
+
+    private static final int FIRST_SEED = 1_000;
     private static final int TOLERABLE_FAULTS = 3;
     private static final int OTHER_FAULTS = 12;
 
-    static LongStream blocks() {
-        return LongStream.range(0, 20);
+    static IntStream seeds() {
+        return Seeds.startingAt(FIRST_SEED, 300).stream();
     }
 
     @ParameterizedTest
-    @MethodSource("blocks")
-    void cluster_underRandomFaults_harmsNothingHealthy_andRunsNothingTwice(long block) {
-        for (long i = 0; i < SEEDS_IN_BLOCK; i++) {
-            long seed = FIRST_SEED + block * SEEDS_IN_BLOCK + i;
-            run(seed, shape(new Random(seed * 0x9E3779B97F4A7C15L)));
-        }
+    @MethodSource("seeds")
+    void cluster_underRandomFaults_harmsNothingHealthy_andRunsNothingTwice(int seed) {
+        Seeds.run(seed, _ -> run(seed, shape(new Random(seed * 0x9E3779B97F4A7C15L))));
     }
 
     @Test
+    @SlowTest
     void cluster_of32Nodes_harmsNothingHealthy_andRunsNothingTwice() {
-        run(FIRST_SEED, Shape.of(32));
+        Seeds.startingAt(FIRST_SEED, 1).forEach(seed -> run(seed, Shape.of(32)));
     }
 
     private static Shape shape(Random random) {

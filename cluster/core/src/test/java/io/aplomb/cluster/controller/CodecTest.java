@@ -13,6 +13,7 @@ import io.aplomb.cluster.document.DocumentCommand;
 import io.aplomb.cluster.document.Revision;
 import io.aplomb.cluster.document.Rollout;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ class CodecTest {
     void command_corrupted_isRejectedOrDecodesToAnother(Command command) {
         byte[] bytes = CommandCodec.encode(command);
         Random random = new Random(1);
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < Seeds.rounds(300); i++) {
             byte[] damaged = Arrays.copyOf(bytes, random.nextInt(bytes.length + 1));
             for (int j = 0; j < 3 && damaged.length > 0; j++) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();

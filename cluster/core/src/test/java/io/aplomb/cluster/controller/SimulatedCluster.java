@@ -46,7 +46,6 @@ final class SimulatedCluster {
     private final SimulatedNetwork network;
     private final List<SimulatedNode> nodeList;
     private final Random random;
-    private final long seed;
     private boolean unreliable;
     private long calls;
 
@@ -95,7 +94,6 @@ final class SimulatedCluster {
     }
 
     private SimulatedCluster(long seed, Membership membership) {
-        this.seed = seed;
         this.random = new Random(seed * 0x9E3779B97F4A7C15L);
         this.network = new SimulatedNetwork(random);
         SimulatedStore store = add(new SimulatedStore(this, membership));
@@ -383,7 +381,7 @@ final class SimulatedCluster {
         return locations;
     }
 
-    /** Returns the seed, the latest events and the state, for failure messages. */
+    /** Returns the latest events and the state, for failure messages. */
     String tail() {
         nodeList.forEach(node -> log(node.describe()));
         state().pending()
@@ -391,7 +389,7 @@ final class SimulatedCluster {
         state().sessions().forEach((node, session) -> log(node + ": " + session));
         return trace.subList(Math.max(0, trace.size() - TRACE_LINES), trace.size()).stream()
                 .map(Supplier::get)
-                .collect(Collectors.joining("\n", "seed " + seed + ":\n", ""));
+                .collect(Collectors.joining("\n"));
     }
 
     /** Builds a configuration with monitored addresses and a clone. */

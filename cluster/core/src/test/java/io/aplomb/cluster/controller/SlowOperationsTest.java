@@ -6,6 +6,7 @@ import static io.aplomb.cluster.controller.TransitionFixture.prefers;
 import static io.aplomb.cluster.controller.TransitionFixture.primitive;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Test;
  */
 class SlowOperationsTest {
 
-    private static final int SEEDS = Integer.getInteger("aplomb.slow.seeds", 10);
     private static final List<String> SINGLE = List.of("a", "b", "c", "g1", "g2", "vm", "app");
 
     /** The resource that each resource needs. */
@@ -30,13 +30,15 @@ class SlowOperationsTest {
 
     @Test
     void randomChanges_runNothingTwice_keepOrderings_andConverge() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            Run run = new Run(seed);
-            try {
-                run.run();
-            } catch (AssertionError failure) {
-                throw new AssertionError("seed " + seed + ": " + run.cluster.log, failure);
-            }
+        Seeds.startingAt(1, 10).forEach(SlowOperationsTest::simulate);
+    }
+
+    private static void simulate(int seed) {
+        Run run = new Run(seed);
+        try {
+            run.run();
+        } catch (AssertionError failure) {
+            throw new AssertionError(run.cluster.log.toString(), failure);
         }
     }
 

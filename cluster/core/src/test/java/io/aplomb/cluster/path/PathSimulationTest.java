@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.path.SimulatedPaths.Fault;
 import io.aplomb.cluster.path.SimulatedPaths.Link;
-import java.util.ArrayList;
+import io.aplomb.testkit.Seeds;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Faults that last, from seeds. The property {@code aplomb.seeds} sets their number. */
+/** Faults that last, from seeds. */
 final class PathSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 10);
+    private static final Seeds SEEDS = Seeds.startingAt(1, 10);
     private static final List<String> THREE = List.of("a", "b", "w");
     private static final List<String> FIVE = List.of("a", "b", "c", "d", "w");
     private static final List<Fault> FAULTS =
@@ -254,18 +254,18 @@ final class PathSimulationTest {
     }
 
     private static void forSeeds(List<String> names, BiConsumer<SimulatedPaths, Random> scenario) {
-        List<String> failures = new ArrayList<>();
-        for (int seed = 1; seed <= SEEDS; seed++) {
-            // The first numbers from consecutive seeds would be nearly equal.
-            Random random = new Random(new SplittableRandom(seed).nextLong());
-            SimulatedPaths cluster = started(random, names);
-            try {
-                scenario.accept(cluster, random);
-            } catch (AssertionError failure) {
-                failures.add("seed %d: %s: %s".formatted(seed, cluster, failure.getMessage()));
-            }
-        }
-        assertThat(failures).as("%d seeds have failed", failures.size()).isEmpty();
+
+        SEEDS.forEach(
+                seed -> {
+                    // The first numbers from consecutive seeds would be nearly equal.
+                    Random random = new Random(new SplittableRandom(seed).nextLong());
+                    SimulatedPaths cluster = started(random, names);
+                    try {
+                        scenario.accept(cluster, random);
+                    } catch (AssertionError failure) {
+                        throw new AssertionError(cluster + ": " + failure.getMessage(), failure);
+                    }
+                });
     }
 
     private static SimulatedPaths started(Random random, List<String> names) {

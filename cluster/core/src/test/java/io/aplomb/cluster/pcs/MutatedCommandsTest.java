@@ -6,6 +6,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.Seeds;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 final class MutatedCommandsTest {
 
-    private static final int RUNS = 4000;
+    private static final int RUNS = Seeds.rounds(4000);
     private static final long SEED = 20_260_101L;
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-01-01T12:00:00Z");
 

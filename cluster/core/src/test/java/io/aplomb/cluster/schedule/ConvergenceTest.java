@@ -6,10 +6,11 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.Seeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,16 +24,16 @@ import org.junit.jupiter.api.Test;
  * reasons.
  */
 class ConvergenceTest {
-    private static final int CLUSTERS = 1000;
+    private static final Seeds SEEDS = Seeds.of(1000);
 
     /** The number of scheduler runs after which the cluster must be stable. */
     private static final int ROUNDS = 3;
 
     /** Healthy clusters whose graph has a cycle, as it does in crm_simulate. */
-    private static final Set<Long> WITH_CYCLES = Set.of(640L);
+    private static final Set<Integer> WITH_CYCLES = Set.of(640);
 
     /** The number of clusters with failures whose transition may remain incomplete. */
-    private static final int STUCK_LIMIT = CLUSTERS / 40;
+    private static final int STUCK_LIMIT = SEEDS.count() / 40;
 
     private static List<Run> healthy = List.of();
     private static List<Run> withFailures = List.of();
@@ -49,7 +50,7 @@ class ConvergenceTest {
      * @param cib the final state
      */
     private record Run(
-            long seed,
+            int seed,
             String xml,
             boolean firstComplete,
             boolean complete,
@@ -72,12 +73,12 @@ class ConvergenceTest {
     }
 
     private static List<Run> runAll(LongFunction<String> clusters) {
-        return LongStream.range(0, CLUSTERS)
-                .mapToObj(seed -> runToStableState(seed, clusters.apply(seed)))
-                .toList();
+        List<Run> runs = new ArrayList<>();
+        SEEDS.forEach(seed -> runs.add(runToStableState(seed, clusters.apply(seed))));
+        return runs;
     }
 
-    private static Run runToStableState(long seed, String xml) {
+    private static Run runToStableState(int seed, String xml) {
         Element cib = RandomCluster.read(xml);
         boolean firstComplete = true;
         boolean complete = true;
@@ -105,7 +106,7 @@ class ConvergenceTest {
                 cib);
     }
 
-    private static List<Long> stuck(List<Run> runs) {
+    private static List<Integer> stuck(List<Run> runs) {
         return runs.stream().filter(run -> !run.firstComplete()).map(Run::seed).toList();
     }
 
@@ -116,7 +117,9 @@ class ConvergenceTest {
 
     @Test
     void graphs_ofClustersWithFailures_almostAllComplete() {
-        assertThat(stuck(withFailures)).hasSizeLessThanOrEqualTo(STUCK_LIMIT);
+        if (Seeds.isRepresentative()) {
+            assertThat(stuck(withFailures)).hasSizeLessThanOrEqualTo(STUCK_LIMIT);
+        }
     }
 
     @Test
@@ -132,9 +135,12 @@ class ConvergenceTest {
     private static void assertConverged(List<Run> runs) {
         for (Run run : runs) {
             if (run.complete()) {
-                assertThat(run.unexcused())
-                        .as("seed %d%n%s%n%s", run.seed(), run.xml(), run.steps())
-                        .isNull();
+                Seeds.run(
+                        run.seed(),
+                        _ ->
+                                assertThat(run.unexcused())
+                                        .as("%s%n%s", run.xml(), run.steps())
+                                        .isNull());
             }
         }
     }
@@ -169,21 +175,29 @@ class ConvergenceTest {
 
     @Test
     void mostClusters_areStableAfterOneDecision() {
-        assertThat(healthy.stream().filter(run -> run.stable() && run.rounds() <= 1).count())
-                .isGreaterThan(CLUSTERS * 96 / 100);
+        if (Seeds.isRepresentative()) {
+            // The share varies more in a small sample.
+            int percent = Seeds.isComplete() ? 96 : 90;
+            assertThat(healthy.stream().filter(run -> run.stable() && run.rounds() <= 1).count())
+                    .isGreaterThan(SEEDS.count() * percent / 100);
+        }
     }
 
     @Test
     void idleClusters_stayIdle_afterRoundTripAndOneDay() {
         List<Run> idle = healthy.stream().filter(Run::stable).toList();
         for (Run run : idle) {
-            String written = CibWriter.write(run.cib());
-            Element again = CibReader.read(written, "written", new Diagnostics()).orElseThrow();
-            Decision later = Scheduler.decide(again, RandomCluster.NOW.plusDays(1));
-            assertThat(later.simulate(List.of()).text())
-                    .as("seed %d%n%s", run.seed(), run.xml())
-                    .isEmpty();
+            Seeds.run(run.seed(), _ -> assertStaysIdle(run));
         }
-        assertThat(idle.size()).isGreaterThan(CLUSTERS * 9 / 10);
+        if (Seeds.isRepresentative()) {
+            assertThat(idle.size()).isGreaterThan(SEEDS.count() * 9 / 10);
+        }
+    }
+
+    private static void assertStaysIdle(Run run) {
+        String written = CibWriter.write(run.cib());
+        Element again = CibReader.read(written, "written", new Diagnostics()).orElseThrow();
+        Decision later = Scheduler.decide(again, RandomCluster.NOW.plusDays(1));
+        assertThat(later.simulate(List.of()).text()).as("%s", run.xml()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.rules.Scores;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks scheduler invariants on thousands of random clusters. */
+/** Checks scheduler invariants on random clusters. */
 class SchedulerPropertiesTest {
-    private static final int CLUSTERS = 1000;
 
     /** A cluster, the decision for it, and the simulated outcome. */
     private record Trial(
@@ -52,20 +52,23 @@ class SchedulerPropertiesTest {
 
     @BeforeAll
     static void tryAll() {
-        for (long seed = 0; seed < CLUSTERS; seed++) {
-            String xml = RandomCluster.withFailures(seed);
-            try {
-                Trial trial = trial(xml);
-                for (Map.Entry<String, Property> property : PROPERTIES.entrySet()) {
-                    String violation = property.getValue().violation(trial);
-                    if (violation != null) {
-                        VIOLATIONS.putIfAbsent(
-                                property.getKey(), violation + "\nseed " + seed + '\n' + xml);
-                    }
+        Seeds.of(1000).forEach(SchedulerPropertiesTest::tryCluster);
+    }
+
+    private static void tryCluster(int seed) {
+        String xml = RandomCluster.withFailures(seed);
+        try {
+            Trial trial = trial(xml);
+            for (Map.Entry<String, Property> property : PROPERTIES.entrySet()) {
+                String violation = property.getValue().violation(trial);
+                if (violation != null) {
+                    VIOLATIONS.putIfAbsent(
+                            property.getKey(),
+                            violation + '\n' + Seeds.describe(seed) + '\n' + xml);
                 }
-            } catch (RuntimeException e) {
-                throw new AssertionError("seed " + seed + '\n' + xml, e);
             }
+        } catch (RuntimeException e) {
+            throw new AssertionError(xml, e);
         }
     }
 

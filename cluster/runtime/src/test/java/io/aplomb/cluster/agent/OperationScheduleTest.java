@@ -6,6 +6,7 @@ import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.controller.OperationResult.Status;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -326,15 +327,12 @@ class OperationScheduleTest {
     /** Checks the invariants against a reference model after each random step. */
     @Test
     void randomWorkload_serializesEachResource_respectsTheLimit_andCompletesEachRequest() {
-        for (int seed = 0; seed < 200; seed++) {
-            new RandomWorkload(seed).run();
-        }
+        Seeds.of(200).forEach(seed -> new RandomWorkload(seed).run());
     }
 
     private static final class RandomWorkload {
         private static final String[] OPERATIONS = {"start", "stop", "monitor", "notify"};
         private final Random random;
-        private final String name;
         private final OperationSchedule schedule;
         private final int limit;
         private final Map<Long, OperationRequest> running = new HashMap<>();
@@ -344,7 +342,6 @@ class OperationScheduleTest {
 
         RandomWorkload(int seed) {
             random = new Random(seed);
-            name = "seed " + seed;
             limit = 1 + random.nextInt(4);
             schedule = new OperationSchedule(random::nextLong, limit, 1);
         }
@@ -373,7 +370,7 @@ class OperationScheduleTest {
                 take(schedule.advance(now()));
                 finishOne();
             }
-            assertThat(unanswered).as("%s: orders without an answer", name).isEmpty();
+            assertThat(unanswered).as("orders without an answer").isEmpty();
         }
 
         private boolean settled() {
@@ -429,18 +426,17 @@ class OperationScheduleTest {
                 switch (effect) {
                     case ScheduleEffect.Start(long run, OperationRequest request) -> {
                         assertThat(running.values())
-                                .as("%s: two of one resource", name)
+                                .as("two of one resource")
                                 .noneMatch(other -> conflict(other, request));
                         running.put(run, request);
                         assertThat(
                                         running.values().stream()
                                                 .filter(one -> one.intervalMs() == 0)
                                                 .count())
-                                .as(name)
                                 .isLessThanOrEqualTo(limit);
                     }
                     case ScheduleEffect.Abort(long run, boolean _) ->
-                            assertThat(running).as(name).containsKey(run);
+                            assertThat(running).containsKey(run);
                     case ScheduleEffect.Report(OperationResult result) ->
                             unanswered.remove(result.request().step());
                 }

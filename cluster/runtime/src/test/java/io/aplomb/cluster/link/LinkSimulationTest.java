@@ -2,6 +2,7 @@ package io.aplomb.cluster.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class LinkSimulationTest {
-    private static final int SEEDS = 150;
+
     private static final int LINKS = 2;
     private static final int FAULT_PHASE_MS = 20_000;
     private static final int RECOVERY_PHASE_MS = 5_000;
@@ -31,14 +32,8 @@ class LinkSimulationTest {
             LinkSettings.defaults().withKeepalive(Duration.ofMillis(50), Duration.ofMillis(200));
 
     @Test
-    void streamsSurviveRandomFaults_andBothSidesAgreeAfterwards() throws Exception {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            try {
-                new Simulation(seed).run();
-            } catch (LinkProtocolException | AssertionError wrong) {
-                throw new AssertionError("seed " + seed, wrong);
-            }
-        }
+    void streamsSurviveRandomFaults_andBothSidesAgreeAfterwards() {
+        Seeds.of(150).forEach(seed -> new Simulation(seed).run());
     }
 
     /** A frame in transit, or null for the end of the stream. */

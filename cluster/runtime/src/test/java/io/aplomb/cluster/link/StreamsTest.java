@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.cluster.link.proto.FrameProto;
+import io.aplomb.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -90,7 +91,7 @@ class StreamsTest {
     @Test
     void randomBytes_areEitherDecodedOrRefused() {
         Random random = new Random(5);
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < Seeds.rounds(20_000); i++) {
             byte[] encoded = new byte[random.nextInt(60)];
             random.nextBytes(encoded);
             if (encoded.length > 4) {
@@ -112,46 +113,48 @@ class StreamsTest {
     }
 
     @Test
-    void messages_surviveEveryChangeOfCarrier() throws Exception {
-        for (int seed = 0; seed < 300; seed++) {
-            Random random = new Random(seed);
-            OutboundStream out = new OutboundStream();
-            InboundStream in = new InboundStream(LIMIT);
-            List<ByteBuffer> offered = new ArrayList<>();
-            List<ByteBuffer> arrived = new ArrayList<>();
-            while (arrived.size() < 20) {
-                switch (random.nextInt(6)) {
-                    case 0 -> {
-                        if (offered.size() < 20) {
-                            byte[] message = new byte[random.nextInt(40_000)];
-                            random.nextBytes(message);
-                            offered.add(ByteBuffer.wrap(message));
-                            out.offer(message);
-                        }
+    void messages_surviveEveryChangeOfCarrier() {
+        Seeds.of(300).forEach(StreamsTest::transfer);
+    }
+
+    private static void transfer(int seed) throws Exception {
+        Random random = new Random(seed);
+        OutboundStream out = new OutboundStream();
+        InboundStream in = new InboundStream(LIMIT);
+        List<ByteBuffer> offered = new ArrayList<>();
+        List<ByteBuffer> arrived = new ArrayList<>();
+        while (arrived.size() < 20) {
+            switch (random.nextInt(6)) {
+                case 0 -> {
+                    if (offered.size() < 20) {
+                        byte[] message = new byte[random.nextInt(40_000)];
+                        random.nextBytes(message);
+                        offered.add(ByteBuffer.wrap(message));
+                        out.offer(message);
                     }
-                    case 1 -> out.rewind();
-                    case 2 -> {
-                        long held = out.heldBytes();
-                        assertThat(held - out.confirmed(in.expected())).isEqualTo(out.heldBytes());
+                }
+                case 1 -> out.rewind();
+                case 2 -> {
+                    long held = out.heldBytes();
+                    assertThat(held - out.confirmed(in.expected())).isEqualTo(out.heldBytes());
+                }
+                case 3 -> {
+                    LinkFrame.Chunk lost = out.take();
+                    if (lost != null) {
+                        out.rewind();
                     }
-                    case 3 -> {
-                        LinkFrame.Chunk lost = out.take();
-                        if (lost != null) {
-                            out.rewind();
-                        }
-                    }
-                    default -> {
-                        LinkFrame.Chunk chunk = out.take();
-                        if (chunk != null) {
-                            in.accept(chunk).map(ByteBuffer::wrap).ifPresent(arrived::add);
-                        }
+                }
+                default -> {
+                    LinkFrame.Chunk chunk = out.take();
+                    if (chunk != null) {
+                        in.accept(chunk).map(ByteBuffer::wrap).ifPresent(arrived::add);
                     }
                 }
             }
-            assertThat(arrived).as("seed %d", seed).isEqualTo(offered);
-            out.confirmed(in.expected());
-            assertThat(out.heldBytes()).isZero();
         }
+        assertThat(arrived).isEqualTo(offered);
+        out.confirmed(in.expected());
+        assertThat(out.heldBytes()).isZero();
     }
 
     @Test

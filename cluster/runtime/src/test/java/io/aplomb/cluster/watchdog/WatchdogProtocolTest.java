@@ -16,6 +16,7 @@ import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.HardwareWatchdogSettings
 import io.aplomb.cluster.watchdog.LeaseWatchdogSettings.SelfFence;
 import io.aplomb.cluster.watchdog.proto.WatchdogProto;
 import io.aplomb.linux.netlink.RouteKey;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the protocol between the daemon and the lease watchdog. */
 class WatchdogProtocolTest {
-    private static final int CASES = 2_000;
+    private static final int CASES = Seeds.rounds(2_000);
     private static final long SEED = 20_261_121;
     private static final List<WatchdogReport> REPORTS =
             List.of(

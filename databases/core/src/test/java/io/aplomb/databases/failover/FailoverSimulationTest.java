@@ -1,24 +1,21 @@
 package io.aplomb.databases.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.failover.FailoverSimulation.PlantedFault;
 import io.aplomb.databases.failover.SimulatedRemoteSite.Move;
 import io.aplomb.databases.model.HistoryEntry;
+import io.aplomb.testkit.Seeds;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Runs {@link FailoverSimulation} from many seeds. The property {@code aplomb.seeds} sets how many.
- */
+/** Runs {@link FailoverSimulation} from many seeds. */
 class FailoverSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 200);
 
-    /** A search for a planted fault ends with the first seed that finds it. */
+    /** The seeds to search if the recorded one no longer finds a planted fault. */
     private static final int MAX_SEEDS_TO_FIND = 200;
 
     private final Set<HistoryEntry.Kind> events = EnumSet.noneOf(HistoryEntry.Kind.class);
@@ -26,39 +23,47 @@ class FailoverSimulationTest {
 
     @Test
     void randomFaults_loseNoAcknowledgedWrite_andTheSetRecovers() {
-        run(SEEDS, false, PlantedFault.NONE);
-        assertThat(events)
-                .contains(
-                        HistoryEntry.Kind.FAILOVER,
-                        HistoryEntry.Kind.SWITCHOVER,
-                        HistoryEntry.Kind.RESTART,
-                        HistoryEntry.Kind.ALONE);
+        Seeds.of(200).forEach(seed -> run(seed, false, PlantedFault.NONE));
+        if (Seeds.isRepresentative()) {
+            assertThat(events)
+                    .contains(
+                            HistoryEntry.Kind.FAILOVER,
+                            HistoryEntry.Kind.SWITCHOVER,
+                            HistoryEntry.Kind.RESTART,
+                            HistoryEntry.Kind.ALONE);
+        }
     }
 
     @Test
     void forcedFailoversAndMovesBetweenSites_loseOnlyWhatWasGivenUp_andTheSetRecovers() {
-        run(SEEDS / 4, true, PlantedFault.NONE);
-        assertThat(events).contains(HistoryEntry.Kind.FORCED_FAILOVER);
-        assertThat(moves).containsExactly(Move.values());
+        Seeds.of(50).forEach(seed -> run(seed, true, PlantedFault.NONE));
+        if (Seeds.isRepresentative()) {
+            assertThat(events).contains(HistoryEntry.Kind.FORCED_FAILOVER);
+            assertThat(moves).containsExactly(Move.values());
+        }
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedFault_isDetected(PlantedFault fault) {
-        assertThatThrownBy(() -> run(MAX_SEEDS_TO_FIND, true, fault))
-                .hasMessageContaining("that the primary of");
+        int recordedSeed =
+                switch (fault) {
+                    case FREEZE_WITHOUT_DETACHING -> 8;
+                    case FORCE_WITHOUT_CONSENT -> 0;
+                    case ACTIVATE_WITHOUT_DRAINING -> 1;
+                    case NONE -> throw new IllegalArgumentException("no fault is planted");
+                };
+        Seeds.assertFinds(
+                recordedSeed,
+                MAX_SEEDS_TO_FIND,
+                "that the primary of",
+                seed -> run(seed, true, fault));
     }
 
-    private void run(int seeds, boolean administered, PlantedFault planted) {
-        for (int seed = 0; seed < seeds; seed++) {
-            FailoverSimulation simulation = new FailoverSimulation(seed, administered, planted);
-            try {
-                simulation.run();
-            } catch (AssertionError | RuntimeException failure) {
-                throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
-            }
-            events.addAll(simulation.events());
-            moves.addAll(simulation.remote().moves);
-        }
+    private void run(int seed, boolean administered, PlantedFault planted) {
+        FailoverSimulation simulation = new FailoverSimulation(seed, administered, planted);
+        simulation.run();
+        events.addAll(simulation.events());
+        moves.addAll(simulation.remote().moves);
     }
 }

@@ -16,17 +16,19 @@ import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.testkit.Seeds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the recovery of a Galera cluster of the servers a, b and c, whose writer was a. */
 class GaleraTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 100);
+    private static final Seeds SEEDS = Seeds.of(100);
 
     private final Map<String, Long> sessions = new HashMap<>(Map.of("a", 1L, "b", 1L, "c", 1L));
     private ReplicaSet set =
@@ -74,15 +76,11 @@ class GaleraTest {
 
     @Test
     void randomFaults_loseNoWriteAndLetNoServerDiverge() {
-        int bootstraps = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            try {
-                bootstraps += new GaleraSimulation(seed).run();
-            } catch (AssertionError failure) {
-                throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
-            }
+        AtomicLong bootstraps = new AtomicLong();
+        SEEDS.forEach(seed -> bootstraps.addAndGet(new GaleraSimulation(seed).run()));
+        if (Seeds.isRepresentative()) {
+            assertThat(bootstraps.get()).isGreaterThan(SEEDS.count());
         }
-        assertThat(bootstraps).isGreaterThan(SEEDS);
     }
 
     private void serveWithLog() throws RefusedException {

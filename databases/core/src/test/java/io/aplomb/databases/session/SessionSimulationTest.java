@@ -2,21 +2,24 @@ package io.aplomb.databases.session;
 
 import static io.aplomb.databases.session.SimulatedDatabase.message;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.api.relay.Relay;
+import io.aplomb.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests seeded clients whose server fails at each message in turn, and fuzzes both inputs. */
 class SessionSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.sessions.seeds", 25);
+    private static final int FULL_SEEDS = 25;
+    private static final Seeds SEEDS = Seeds.of(FULL_SEEDS);
     private static final String STARTUP =
             Message.int32(18) + Message.int32(3 << 16) + "user\0app\0\0";
     private static final String SYNC = message('S', "");
@@ -25,27 +28,27 @@ class SessionSimulationTest {
 
     @Test
     void cutAtEveryMessage_leavesAnswersAndStateTrue() {
-        simulate(true);
-        assertThat(seen)
-                .contains(
-                        "COMMIT ok", "COMMIT 40001", "INSERT 40001", "INSERT 08007", "ROLLBACK ok")
-                .doesNotContain("COMMIT 08007");
+        SEEDS.forEach(seed -> cutAtEveryMessage(seed, true, Client::run));
+        assertThat(seen).doesNotContain("COMMIT 08007");
+        if (Seeds.isRepresentative()) {
+            assertThat(seen)
+                    .contains(
+                            "COMMIT ok",
+                            "COMMIT 40001",
+                            "INSERT 40001",
+                            "INSERT 08007",
+                            "ROLLBACK ok");
+        }
     }
 
     @Test
     void clientThatIgnoresErrors_getsNoFalseCommit() {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            boolean wasCut = true;
-            for (int cut = 0; wasCut; cut++) {
-                Random random = new Random(seed);
-                SimulatedDatabase database = new SimulatedDatabase(random, cut, true);
-                new Client(database, random, "seed " + seed + ", cut " + cut).ignoreErrors();
-                wasCut = database.epoch > 1;
-            }
+        SEEDS.forEach(seed -> cutAtEveryMessage(seed, true, Client::ignoreErrors));
+        assertThat(seen).doesNotContain("BEGIN 40001", "INSERT 25P02");
+        if (Seeds.isRepresentative()) {
+            assertThat(seen)
+                    .contains("COMMIT ok", "COMMIT 40001", "DEALLOCATE 40001", "INSERT 40001");
         }
-        assertThat(seen)
-                .contains("COMMIT ok", "COMMIT 40001", "DEALLOCATE 40001", "INSERT 40001")
-                .doesNotContain("BEGIN 40001", "INSERT 25P02");
     }
 
     @ParameterizedTest
@@ -146,7 +149,11 @@ class SessionSimulationTest {
 
     @Test
     void promotionThatRecordsAWrongEnd_isFound() {
-        assertThatThrownBy(() -> simulate(false)).hasMessageContaining("acknowledged rows");
+        Seeds.assertFinds(
+                1,
+                FULL_SEEDS,
+                "acknowledged rows",
+                seed -> cutAtEveryMessage(seed, false, Client::run));
     }
 
     @Test
@@ -163,21 +170,25 @@ class SessionSimulationTest {
                         + message('Z', "T")
                         + message('E', "VERROR\0\0")
                         + message('Z', "I");
-        int closed = 0;
-        for (int seed = 0; seed < 20_000; seed++) {
-            Random random = new Random(seed);
-            SimulatedDatabase effects = new SimulatedDatabase(random, -1, true);
-            Relay relay = new PostgresqlProtocol().open(effects, false);
-            ByteBuffer client = damage(requests, random);
-            relay.process(client, ByteBuffer.allocate(0));
-            if (!effects.closed && client.position() > 0) {
-                relay.serverConnected(true);
-                relay.process(client, damage(login, random));
-                relay.process(client, damage(replies, random));
-            }
-            closed += effects.closed ? 1 : 0;
+        Seeds seeds = Seeds.of(20_000);
+        AtomicLong closed = new AtomicLong();
+        seeds.forEach(
+                seed -> {
+                    Random random = new Random(seed);
+                    SimulatedDatabase effects = new SimulatedDatabase(random, -1, true);
+                    Relay relay = new PostgresqlProtocol().open(effects, false);
+                    ByteBuffer client = damage(requests, random);
+                    relay.process(client, ByteBuffer.allocate(0));
+                    if (!effects.closed && client.position() > 0) {
+                        relay.serverConnected(true);
+                        relay.process(client, damage(login, random));
+                        relay.process(client, damage(replies, random));
+                    }
+                    closed.addAndGet(effects.closed ? 1 : 0);
+                });
+        if (Seeds.isRepresentative()) {
+            assertThat(closed.get()).isBetween(seeds.count() / 20L, seeds.count() * 19L / 20);
         }
-        assertThat(closed).isBetween(1_000, 19_000);
     }
 
     @ParameterizedTest
@@ -223,15 +234,13 @@ class SessionSimulationTest {
         return bytes;
     }
 
-    private void simulate(boolean recordsHistoryEnd) {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            boolean wasCut = true;
-            for (int cut = 0; wasCut; cut++) {
-                Random random = new Random(seed);
-                SimulatedDatabase database = new SimulatedDatabase(random, cut, recordsHistoryEnd);
-                new Client(database, random, "seed " + seed + ", cut " + cut).run();
-                wasCut = database.epoch > 1;
-            }
+    private void cutAtEveryMessage(int seed, boolean recordsHistoryEnd, Consumer<Client> work) {
+        boolean wasCut = true;
+        for (int cut = 0; wasCut; cut++) {
+            Random random = new Random(seed);
+            SimulatedDatabase database = new SimulatedDatabase(random, cut, recordsHistoryEnd);
+            work.accept(new Client(database, random, "cut " + cut));
+            wasCut = database.epoch > 1;
         }
     }
 

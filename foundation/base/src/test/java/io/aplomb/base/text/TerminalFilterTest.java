@@ -3,6 +3,7 @@ package io.aplomb.base.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Random;
@@ -75,7 +76,7 @@ class TerminalFilterTest {
     void randomText_keepsNoControlCharacter() {
         String alphabet = "\033\033[]0;m\007\\\r\n\u009b\u00a0(\177a";
         Random random = new Random(1);
-        for (int round = 0; round < 10_000; round++) {
+        for (int round = 0; round < Seeds.rounds(10_000); round++) {
             StringBuilder text = new StringBuilder();
             random.ints(12, 0, alphabet.length()).forEach(at -> text.append(alphabet.charAt(at)));
             assertThat(TerminalFilter.text(text.toString()).replace("\r\n", "\n"))

@@ -2,6 +2,7 @@ package io.aplomb.host.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -37,7 +38,7 @@ class TextDifferenceTest {
     @Test
     void anyDifference_leadsFromOneTextToTheOther() {
         Random random = new Random(7);
-        for (int round = 0; round < 500; round++) {
+        for (int round = 0; round < Seeds.rounds(500); round++) {
             List<String> before = lines(random);
             List<String> after = lines(random);
             String difference = TextDifference.of(text(before), text(after), "p", "q");

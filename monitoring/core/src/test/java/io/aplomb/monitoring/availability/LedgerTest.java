@@ -8,11 +8,10 @@ import io.aplomb.monitoring.availability.LedgerLine.Ended;
 import io.aplomb.monitoring.availability.LedgerLine.ObjectiveSet;
 import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.watch.AvailabilityState;
+import io.aplomb.testkit.Seeds;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class LedgerTest {
 
@@ -94,9 +93,12 @@ final class LedgerTest {
     }
 
     /** Compares with a second-by-second count of the same history, before and after compaction. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void metrics_randomHistory_matchReferenceCount(long seed) {
+    @Test
+    void metrics_randomHistory_matchReferenceCount() {
+        Seeds.startingAt(1, 8).forEach(LedgerTest::compareWithReference);
+    }
+
+    private static void compareWithReference(int seed) {
         Random random = new Random(seed);
         int minutes = 40 * 24 * 60;
         AvailabilityState[] truth = new AvailabilityState[minutes];

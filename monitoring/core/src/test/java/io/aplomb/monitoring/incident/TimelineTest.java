@@ -9,6 +9,7 @@ import io.aplomb.api.event.Measurement;
 import io.aplomb.monitoring.incident.Timeline.Entry;
 import io.aplomb.monitoring.incident.Timeline.Outage;
 import io.aplomb.monitoring.incident.Timeline.Step;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -316,17 +317,19 @@ class TimelineTest {
 
     @Test
     void anyHistory_inAnyOrder_givesTheSameTimelines() {
-        for (int seed = 0; seed < 300; seed++) {
-            Random random = new Random(seed);
-            List<Event> history = history(random);
-            List<Timeline> timelines = Timeline.of(history);
-            timelines.forEach(TimelineTest::assertConsistent);
+        Seeds.of(300).forEach(TimelineTest::compareOrders);
+    }
 
-            List<Event> twice = new ArrayList<>(history);
-            twice.addAll(history.subList(0, history.size() / 2));
-            Collections.shuffle(twice, random);
-            assertThat(Timeline.of(twice).equals(timelines)).as("seed %d", seed).isTrue();
-        }
+    private static void compareOrders(int seed) {
+        Random random = new Random(seed);
+        List<Event> history = history(random);
+        List<Timeline> timelines = Timeline.of(history);
+        timelines.forEach(TimelineTest::assertConsistent);
+
+        List<Event> twice = new ArrayList<>(history);
+        twice.addAll(history.subList(0, history.size() / 2));
+        Collections.shuffle(twice, random);
+        assertThat(Timeline.of(twice).equals(timelines)).isTrue();
     }
 
     private static List<Event> history(Random random) {

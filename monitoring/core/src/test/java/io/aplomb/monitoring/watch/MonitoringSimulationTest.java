@@ -7,11 +7,11 @@ import static io.aplomb.monitoring.watch.VirtualMon.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.monitoring.model.ServiceName;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Simulation of several weeks with failures, recoveries and restarts of the monitoring. */
 final class MonitoringSimulationTest {
@@ -35,9 +35,12 @@ final class MonitoringSimulationTest {
                   upalert up.alert
             """;
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
-    void weeks_withFailuresOfAnyLength_areMeasuredAndAlerted(long seed) {
+    @Test
+    void weeks_withFailuresOfAnyLength_areMeasuredAndAlerted() {
+        Seeds.startingAt(1, 5).forEach(MonitoringSimulationTest::simulate);
+    }
+
+    private static void simulate(int seed) {
         Random random = new Random(seed);
         VirtualMon mon = new VirtualMon(PLATFORM, seed);
         long downMs = 0;
@@ -61,7 +64,6 @@ final class MonitoringSimulationTest {
         mon.advance(MINUTE);
 
         assertThat(measuredDownMs(mon))
-                .as("seed %d", seed)
                 .isCloseTo(downMs, org.assertj.core.data.Offset.offset(outages * 35L * SECOND));
         List<String> kinds = mon.alertEffects().stream().map(Effect.RunAlert::kind).toList();
         assertThat(kinds.stream().filter("up"::equals).count()).isEqualTo(outages);

@@ -7,10 +7,12 @@ import io.aplomb.platform.drill.Injection.Kind;
 import io.aplomb.platform.drill.Round.Task;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.testkit.Seeds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests the schedule of a random drill. */
@@ -32,6 +34,16 @@ class RandomRoundsTest {
                     backups: {to: /mnt/backups}
                     """;
 
+    private static final int COUNT = Seeds.rounds(300);
+
+    /** The rounds of seed 1 on the full platform. */
+    private static List<Round> drill = List.of();
+
+    @BeforeAll
+    static void drawRounds() {
+        drill = rounds(1, FULL, true);
+    }
+
     static Platform platform(String file) {
         return PlatformReader.read("platform.yaml", file, _ -> true, new Diagnostics())
                 .orElseThrow()
@@ -41,7 +53,7 @@ class RandomRoundsTest {
     private static List<Round> rounds(long seed, String file, boolean disksAndReleases) {
         RandomRounds rounds =
                 new RandomRounds(seed, platform(file), disksAndReleases, disksAndReleases);
-        return IntStream.rangeClosed(1, 300).mapToObj(rounds::round).toList();
+        return IntStream.rangeClosed(1, COUNT).mapToObj(rounds::round).toList();
     }
 
     private static Stream<Injection> faults(List<Round> rounds) {
@@ -50,22 +62,20 @@ class RandomRoundsTest {
 
     @Test
     void rounds_dependOnTheSeedAlone() {
-        assertThat(rounds(1, FULL, true))
-                .isEqualTo(rounds(1, FULL, true))
-                .isNotEqualTo(rounds(2, FULL, true));
+        assertThat(drill).isEqualTo(rounds(1, FULL, true)).isNotEqualTo(rounds(2, FULL, true));
     }
 
     /** The documented runs name their seeds. */
     @Test
     void round_staysTheSameInEveryBuild() {
-        assertThat(rounds(1, FULL, true).getFirst().description())
+        assertThat(drill.getFirst().description())
                 .isEqualTo(
                         "round 1: hang the daemon on node3, make the disk of node3 read-only, during the backup 'database'");
     }
 
     @Test
     void everyRound_hasTwoOrThreeFaults_whichBeginBeforeAnyRepair() {
-        for (Round round : rounds(1, FULL, true)) {
+        for (Round round : drill) {
             List<Long> startsMs = round.faults().stream().map(Round.Timed::atMs).toList();
 
             assertThat(startsMs).hasSizeBetween(2, 3).isSorted();
@@ -79,31 +89,34 @@ class RandomRoundsTest {
     @Test
     void everySecondRound_lasts_andLeavesASetThatCouldServe() {
         Platform platform = platform(FULL);
-        List<Round> lasting =
-                rounds(1, FULL, true).stream().filter(round -> round.holdMs() > 0).toList();
+        List<Round> lasting = drill.stream().filter(round -> round.holdMs() > 0).toList();
 
-        assertThat(lasting).hasSize(150);
+        assertThat(lasting).hasSize(COUNT / 2);
         for (Round round : lasting) {
             FaultHistory history = new FaultHistory(platform, 0);
             round.faults().forEach(timed -> history.begin(timed.fault(), timed.atMs()));
             assertThat(history.couldServe()).as(round.description()).isTrue();
         }
-        assertThat(faults(lasting).map(Injection::kind))
-                .hasSameElementsAs(EnumSet.complementOf(EnumSet.of(Kind.BLACKOUT, Kind.SLOW_DISK)));
+        if (Seeds.isComplete()) {
+            assertThat(faults(lasting).map(Injection::kind))
+                    .hasSameElementsAs(
+                            EnumSet.complementOf(EnumSet.of(Kind.BLACKOUT, Kind.SLOW_DISK)));
+        }
     }
 
     @Test
     void longDrill_hasEveryKindOfFaultAndTask() {
-        List<Round> rounds = rounds(1, FULL, true);
+        List<Task> tasks = drill.stream().flatMap(each -> each.task().stream()).toList();
 
-        assertThat(faults(rounds).map(Injection::kind)).contains(Kind.values());
-        assertThat(rounds.stream().flatMap(each -> each.task().stream()))
+        assertThat(tasks)
                 .noneMatch(
                         each ->
                                 each.kind() == Task.Kind.REPLACEMENT
-                                        && each.machine().equals(each.subject()))
-                .extracting(Task::kind)
-                .contains(Task.Kind.values());
+                                        && each.machine().equals(each.subject()));
+        if (Seeds.isComplete()) {
+            assertThat(faults(drill).map(Injection::kind)).contains(Kind.values());
+            assertThat(tasks).extracting(Task::kind).contains(Task.Kind.values());
+        }
     }
 
     @Test

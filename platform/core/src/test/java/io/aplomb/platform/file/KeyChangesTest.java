@@ -10,6 +10,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.plan.Plan;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,7 +55,13 @@ class KeyChangesTest {
         }
     }
 
-    static List<Row> rows() throws IOException {
+    /** Returns evenly spaced rows; in the full tier, all of them. */
+    static Stream<Row> sample() throws IOException {
+        List<Row> rows = rows();
+        return IntStream.of(Seeds.sample(rows.size())).mapToObj(rows::get);
+    }
+
+    private static List<Row> rows() throws IOException {
         String table;
         try (InputStream in = KeyChangesTest.class.getResourceAsStream("key-changes.txt")) {
             table = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
@@ -77,7 +86,7 @@ class KeyChangesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("rows")
+    @MethodSource("sample")
     void change_hasItsOutcome(Row row) {
         JsonObject before = edited(yaml(FILE).getAsJsonObject(), row.given());
         JsonObject after = edited(before, row.edits());

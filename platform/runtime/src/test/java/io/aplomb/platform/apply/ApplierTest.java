@@ -10,6 +10,7 @@ import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -242,7 +243,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         Map<String, JobSpec> expected = cluster.data.jobs;
         int changes = cluster.log.size();
         confirmed.add("backups");
-        for (int i = 0; i < changes; i++) {
+        for (int i : Seeds.sample(changes)) {
             cluster = new FakeCluster("n1");
             apply(SMALL);
             kill(i, BACKUPS);
@@ -361,7 +362,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         apply(SMALL);
         String expected = cluster.configuration();
         int changes = cluster.log.size();
-        for (int i = 0; i < changes; i++) {
+        for (int i : Seeds.sample(changes)) {
             cluster = new FakeCluster("n1");
             killAndResume(i, SMALL);
             assertThat(cluster.configuration()).isEqualTo(expected);
@@ -396,7 +397,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         cluster = empty.get();
         apply(EVERYTHING);
         FakeCluster expected = cluster;
-        for (int i = 0; i < expected.log.size(); i++) {
+        for (int i : Seeds.sample(expected.log.size())) {
             cluster = empty.get();
             kill(i, EVERYTHING);
             apply(EVERYTHING);
@@ -442,7 +443,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         release("two");
         apply(SMALL);
         int changes = cluster.log.size();
-        for (int i = 0; i < changes; i++) {
+        for (int i : Seeds.sample(changes)) {
             release("version " + i);
             killAndResume(i, SMALL);
         }

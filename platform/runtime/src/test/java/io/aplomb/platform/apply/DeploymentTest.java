@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.MaintenancePages;
+import io.aplomb.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -239,22 +240,27 @@ class DeploymentTest {
 
     @Test
     void rollback_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
-        for (int i = 0, changes = 1; i < changes; i++) {
-            cluster = new FakeCluster("n1");
-            apply(FILE, 1);
-            String first = cluster.configuration();
-            apply(FILE, 2);
-            cluster.log.clear();
-            cluster.killedAfter = i;
-            assertThatThrownBy(() -> rollout().rollBack(Optional.empty()))
-                    .isInstanceOf(FakeCluster.Killed.class);
-            rollout().rollBack(Optional.empty());
-            changes = i == 0 ? cluster.log.indexOf("history") - 1 : changes;
-
-            assertThat(cluster.configuration()).isEqualTo(first);
-            assertThat(cluster.serversInMaintenance()).isEmpty();
-            assertThat(cluster.log).doesNotContain("run web.release");
+        killAndRepeatRollback(0);
+        int changes = cluster.log.indexOf("history") - 1;
+        for (int i : Seeds.sample(changes - 1)) {
+            killAndRepeatRollback(i + 1);
         }
+    }
+
+    private void killAndRepeatRollback(int change) throws Exception {
+        cluster = new FakeCluster("n1");
+        apply(FILE, 1);
+        String first = cluster.configuration();
+        apply(FILE, 2);
+        cluster.log.clear();
+        cluster.killedAfter = change;
+        assertThatThrownBy(() -> rollout().rollBack(Optional.empty()))
+                .isInstanceOf(FakeCluster.Killed.class);
+        rollout().rollBack(Optional.empty());
+
+        assertThat(cluster.configuration()).isEqualTo(first);
+        assertThat(cluster.serversInMaintenance()).isEmpty();
+        assertThat(cluster.log).doesNotContain("run web.release");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -78,29 +79,35 @@ class MachineReplacementTest {
     void change_killedAfterAnyChange_isFinishedByTheNextRun(
             String dead, String yaml, List<String> replaced) throws Exception {
         String[] names = replaced.toArray(String[]::new);
-        int changes = 0;
-        for (int kill = -1; kill < changes; kill++) {
-            build();
-            platform.confirmed.add("machine:n2");
-            Optional.of(dead).filter(name -> !name.isEmpty()).ifPresent(cluster.offline::add);
-            cluster.killedAfter = kill;
-            if (kill >= 0) {
-                assertThatThrownBy(() -> platform.apply(yaml, names))
-                        .isInstanceOf(FakeCluster.Killed.class);
-                cluster.killedAfter = -1;
-                assertThat(cluster.possibleHolders())
-                        .as("the machines that may get the address after: %s", cluster.log)
-                        .allMatch(each -> cluster.balancerText(each).contains("frontend entry"));
-            }
-            platform.apply(yaml, names);
-            changes = kill < 0 ? cluster.log.size() : changes;
-
-            platform.assertConverged(yaml);
-            assertThat(cluster.members())
-                    .hasSize(3)
-                    .containsExactlyInAnyOrderElementsOf(cluster.data.fileServers);
-        }
+        int changes = killAndFinish(-1, dead, yaml, names);
         assertThat(changes).isGreaterThan(8);
+        for (int kill : Seeds.sample(changes)) {
+            killAndFinish(kill, dead, yaml, names);
+        }
+    }
+
+    /** Returns the number of changes in the log. If {@code kill} is -1, no run is killed. */
+    private int killAndFinish(int kill, String dead, String yaml, String[] names) throws Exception {
+        build();
+        platform.confirmed.add("machine:n2");
+        Optional.of(dead).filter(name -> !name.isEmpty()).ifPresent(cluster.offline::add);
+        cluster.killedAfter = kill;
+        if (kill >= 0) {
+            assertThatThrownBy(() -> platform.apply(yaml, names))
+                    .isInstanceOf(FakeCluster.Killed.class);
+            cluster.killedAfter = -1;
+            assertThat(cluster.possibleHolders())
+                    .as("the machines that may get the address after: %s", cluster.log)
+                    .allMatch(each -> cluster.balancerText(each).contains("frontend entry"));
+        }
+        platform.apply(yaml, names);
+        int changes = cluster.log.size();
+
+        platform.assertConverged(yaml);
+        assertThat(cluster.members())
+                .hasSize(3)
+                .containsExactlyInAnyOrderElementsOf(cluster.data.fileServers);
+        return changes;
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.maintenance.MaintenanceCodec;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,7 +133,7 @@ class MachineTurnTest {
         assertThat(cluster.log)
                 .containsSubsequence("db switchover n2", "node standby n1 --wait=300", "patch");
         int changes = cluster.log.size();
-        for (int kill = 0; kill < changes; kill++) {
+        for (int kill : Seeds.sample(changes)) {
             build();
             cluster.killedAfter = kill;
 

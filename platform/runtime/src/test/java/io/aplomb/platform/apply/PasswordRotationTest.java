@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.job.JobState;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ class PasswordRotationTest {
         assertThat(cluster.data.password).isEqualTo(2);
         assertThat(processes).hasSizeGreaterThan(2);
 
-        for (int last = 0; last < changes - 1; last++) {
+        for (int last : Seeds.sample(changes - 1)) {
             int before = cluster.data.password;
             cluster.log.clear();
             cluster.killedAfter = last;

@@ -11,6 +11,7 @@ import io.aplomb.storage.backup.JobSettings;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.storage.backup.LogChain;
 import io.aplomb.storage.backup.RestorePoint;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,7 +145,7 @@ class RebuildTest {
         String expected = cluster.configuration();
         Map<String, JobSpec> jobs = cluster.data.jobs;
         int changes = cluster.log.size();
-        for (int kill = 0; kill < changes; kill++) {
+        for (int kill : Seeds.sample(changes)) {
             cleanMachines();
             cluster.killedAfter = kill;
             assertThatThrownBy(() -> rebuild(FILE)).isInstanceOf(FakeCluster.Killed.class);

@@ -67,7 +67,6 @@ final class SimulatedPair implements Clock {
     /** The time until which no database log crosses between the sites. */
     long logPausedUntilMs;
 
-    private final long seed;
     private final List<SimulatedMachine> machines = new ArrayList<>();
     final Sites arbitrator;
 
@@ -91,7 +90,6 @@ final class SimulatedPair implements Clock {
      */
     SimulatedPair(Path directory, long seed, boolean arbitrated, PlantedFault planted)
             throws IOException, InterruptedException {
-        this.seed = seed;
         this.planted = planted;
         this.random = new Random(seed);
         this.main = new SimulatedSite(this, "a", 3, directory);
@@ -306,15 +304,15 @@ final class SimulatedPair implements Clock {
     void requireNoDefect(IOException outage) {
         String text = String.valueOf(outage.getMessage());
         if (text.contains("internal error") || text.contains("unknown request")) {
-            throw new AssertionError("seed " + seed, outage);
+            throw new AssertionError(text, outage);
         }
     }
 
     private void require(boolean condition, String violation) {
         if (!condition) {
             throw new AssertionError(
-                    "seed %d, at %d ms: %s%n%s%n%s"
-                            .formatted(seed, nowMs, violation, describe(main), describe(recovery)));
+                    "at %d ms: %s%n%s%n%s"
+                            .formatted(nowMs, violation, describe(main), describe(recovery)));
         }
     }
 

@@ -7,12 +7,14 @@ import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.SimulatedPair.PlantedFault;
 import io.aplomb.sites.ticket.Requests;
+import io.aplomb.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the members of two sites in a {@link SimulatedPair}, which fails if both sites write or a
- * write is lost. The property {@code aplomb.seeds} sets the number of random schedules.
+ * write is lost.
  */
 class SiteMemberTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 3);
+    private static final Seeds SEEDS = Seeds.of(3);
     private static final int FAULTS_PER_SEED = 12;
     private static final long LEASE_MS = SimulatedPair.LEASE.seconds() * 1000;
 
@@ -182,29 +184,36 @@ class SiteMemberTest {
     }
 
     @Test
-    void randomFaults_neverGiveTwoWritersOrLoseAWrite_andTheSitesComeToRest() throws Exception {
-        long moves = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            boolean arbitrated = seed % 3 < 2;
-            SimulatedPair pair =
-                    new SimulatedPair(
-                            directory.resolve("seed" + seed), seed, arbitrated, PlantedFault.NONE);
-            pair.unreliable = true;
-            Set<SimulatedMachine> restarted = new HashSet<>();
-            for (int fault = 0; fault < FAULTS_PER_SEED; fault++) {
-                try {
-                    disturb(pair, restarted);
-                } catch (IOException refused) {
-                    pair.requireNoDefect(refused);
-                }
-                pair.runFor(pair.random.nextLong(pair.random.nextInt(4) == 0 ? 50_000 : 6_000));
-            }
-            repair(pair);
-            pair.unreliable = false;
-            pair.runUntil(pair::isAtRest);
-            moves += pair.main.pairing().ticket().epoch() - 1;
+    void randomFaults_neverGiveTwoWritersOrLoseAWrite_andTheSitesComeToRest() {
+        AtomicLong moves = new AtomicLong();
+        SEEDS.forEach(seed -> moves.addAndGet(simulate(seed)));
+        if (Seeds.isComplete()) {
+            assertThat(moves.get())
+                    .as("the schedules move the ticket")
+                    .isGreaterThanOrEqualTo(SEEDS.count());
         }
-        assertThat(moves).as("the schedules move the ticket").isGreaterThanOrEqualTo(SEEDS);
+    }
+
+    /** Returns how often the ticket has moved. */
+    private long simulate(int seed) throws Exception {
+        boolean arbitrated = seed % 3 < 2;
+        SimulatedPair pair =
+                new SimulatedPair(
+                        directory.resolve("seed" + seed), seed, arbitrated, PlantedFault.NONE);
+        pair.unreliable = true;
+        Set<SimulatedMachine> restarted = new HashSet<>();
+        for (int fault = 0; fault < FAULTS_PER_SEED; fault++) {
+            try {
+                disturb(pair, restarted);
+            } catch (IOException refused) {
+                pair.requireNoDefect(refused);
+            }
+            pair.runFor(pair.random.nextLong(pair.random.nextInt(4) == 0 ? 50_000 : 6_000));
+        }
+        repair(pair);
+        pair.unreliable = false;
+        pair.runUntil(pair::isAtRest);
+        return pair.main.pairing().ticket().epoch() - 1;
     }
 
     private static void disturb(SimulatedPair pair, Set<SimulatedMachine> restarted)

@@ -59,7 +59,6 @@ final class BackupSimulation {
     /** The end of the log that a committed snapshot has reached, and the time of that end. */
     private record Archived(long series, int end, long untilMs) {}
 
-    private final int seed;
     private final PlantedFault planted;
     private final Random random;
     private final List<Task> tasks = new ArrayList<>();
@@ -85,7 +84,6 @@ final class BackupSimulation {
     private int removedLogs;
 
     BackupSimulation(int seed, PlantedFault planted) {
-        this.seed = seed;
         this.planted = planted;
         this.random = new Random(seed);
         JobSettings settings =
@@ -338,7 +336,7 @@ final class BackupSimulation {
 
     private void require(boolean condition, String violation) {
         if (!condition) {
-            throw new AssertionError("seed %d: %s: %s".formatted(seed, violation, job()));
+            throw new AssertionError("violation: %s: %s".formatted(violation, job()));
         }
     }
 }

@@ -1,48 +1,51 @@
 package io.aplomb.storage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.storage.backup.BackupSimulation.PlantedFault;
-import java.util.stream.IntStream;
+import io.aplomb.testkit.Seeds;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Runs {@link BackupSimulation} from many seeds. The property {@code aplomb.seeds} sets how many.
- */
+/** Runs {@link BackupSimulation} from many seeds. */
 class BackupSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 100);
+    private static final Seeds SEEDS = Seeds.of(100);
 
-    /** A search for a planted fault ends with the first seed that finds it. */
+    /** The seeds to search if the recorded one no longer finds a planted fault. */
     private static final int MAX_SEEDS_TO_FIND = 500;
 
     @Test
     void randomFailures_neverRemoveTheLastVerifiedBackupOrItsLog() {
-        int backups = 0;
-        int logs = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            BackupSimulation simulation = new BackupSimulation(seed, PlantedFault.NONE);
-            simulation.run();
-            backups += simulation.removedBackups();
-            logs += simulation.removedLogs();
+        AtomicLong backups = new AtomicLong();
+        AtomicLong logs = new AtomicLong();
+        SEEDS.forEach(
+                seed -> {
+                    BackupSimulation simulation = new BackupSimulation(seed, PlantedFault.NONE);
+                    simulation.run();
+                    backups.addAndGet(simulation.removedBackups());
+                    logs.addAndGet(simulation.removedLogs());
+                });
+        if (Seeds.isRepresentative()) {
+            assertThat(backups.get()).as("the removed backups").isGreaterThan(5L * SEEDS.count());
+            assertThat(logs.get())
+                    .as("the removed snapshots of the log")
+                    .isGreaterThan(5L * SEEDS.count());
         }
-        assertThat(backups).as("the removed backups").isGreaterThan(5 * SEEDS);
-        assertThat(logs).as("the removed snapshots of the log").isGreaterThan(5 * SEEDS);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "CLEAN_AT_ANY_TIME, : a verified backup ",
-        "FIRST_LOG_AFTER_THE_COPY, a verified backup lacks some of its log",
-        "FAILED_TRIAL_COUNTS, the last verified backup has expired"
+        "CLEAN_AT_ANY_TIME, 3, violation: a verified backup ",
+        "FIRST_LOG_AFTER_THE_COPY, 4, a verified backup lacks some of its log",
+        "FAILED_TRIAL_COUNTS, 0, the last verified backup has expired"
     })
-    void plantedFault_isDetected(PlantedFault fault, String violation) {
-        assertThatThrownBy(
-                        () ->
-                                IntStream.range(0, MAX_SEEDS_TO_FIND)
-                                        .forEach(seed -> new BackupSimulation(seed, fault).run()))
-                .hasMessageContaining(violation);
+    void plantedFault_isDetected(PlantedFault fault, int recordedSeed, String violation) {
+        Seeds.assertFinds(
+                recordedSeed,
+                MAX_SEEDS_TO_FIND,
+                violation,
+                seed -> new BackupSimulation(seed, fault).run());
     }
 }

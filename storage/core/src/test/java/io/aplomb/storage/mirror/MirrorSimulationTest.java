@@ -1,10 +1,10 @@
 package io.aplomb.storage.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.RefusedException;
 import io.aplomb.storage.mirror.SiteMirrorSimulation.PlantedFault;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,61 +22,64 @@ import org.junit.jupiter.params.provider.CsvSource;
  * reordered. A directory is modelled by the number of writes that it has.
  */
 class MirrorSimulationTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 500);
+    private static final Seeds SEEDS = Seeds.of(500);
     private static final int STEPS = 400;
 
-    /** A search for a planted fault ends with the first seed that finds it. */
+    /** The seeds to search if the recorded one no longer finds a planted fault. */
     private static final int MAX_SEEDS_TO_FIND = 500;
 
     @Test
     void switchover_neverLosesAWrite() {
-        int switchovers =
-                IntStream.range(0, SEEDS).map(seed -> new Simulation(seed, false).run()).sum();
-        assertThat(switchovers).isGreaterThan(SEEDS / 4);
+        AtomicLong switchovers = new AtomicLong();
+        SEEDS.forEach(seed -> switchovers.addAndGet(new Simulation(seed, false).run()));
+        if (Seeds.isRepresentative()) {
+            assertThat(switchovers.get()).isGreaterThan(SEEDS.count() / 4);
+        }
     }
 
     @Test
     void freezeWithoutWriteProtection_isDetected() {
-        assertThatThrownBy(
-                        () ->
-                                IntStream.range(0, MAX_SEEDS_TO_FIND)
-                                        .forEach(seed -> new Simulation(seed, true).run()))
-                .hasMessageContaining("the writes that the switchover has copied");
+        Seeds.assertFinds(
+                2,
+                MAX_SEEDS_TO_FIND,
+                "the writes that the switchover has copied",
+                seed -> new Simulation(seed, true).run());
     }
 
     @Test
     void betweenSites_noWriteIsLostWithoutBeingSetAside_andTheCopyCatchesUp() {
-        int switchovers = 0;
-        int setAside = 0;
-        for (int seed = 0; seed < SEEDS / 2; seed++) {
-            SiteMirrorSimulation simulation = new SiteMirrorSimulation(seed, PlantedFault.NONE);
-            simulation.run();
-            switchovers += simulation.switchovers();
-            setAside += simulation.filesSetAside();
+        Seeds seeds = Seeds.of(250);
+        AtomicLong switchovers = new AtomicLong();
+        AtomicLong setAside = new AtomicLong();
+        seeds.forEach(
+                seed -> {
+                    SiteMirrorSimulation simulation =
+                            new SiteMirrorSimulation(seed, PlantedFault.NONE);
+                    simulation.run();
+                    switchovers.addAndGet(simulation.switchovers());
+                    setAside.addAndGet(simulation.filesSetAside());
+                });
+        if (Seeds.isRepresentative()) {
+            assertThat(switchovers.get()).isGreaterThan(seeds.count() / 5);
+            assertThat(setAside.get()).isGreaterThan(seeds.count() / 5);
         }
-        assertThat(switchovers).isGreaterThan(SEEDS / 10);
-        assertThat(setAside).isGreaterThan(SEEDS / 10);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "DRAIN_BEFORE_THE_FREEZE, a switchover has lost files",
-        "EVERY_MOVE_IS_LOSSLESS, a run has deleted files"
+        "DRAIN_BEFORE_THE_FREEZE, 1, a switchover has lost files",
+        "EVERY_MOVE_IS_LOSSLESS, 0, a run has deleted files"
     })
-    void plantedFaultBetweenSites_isDetected(PlantedFault fault, String violation) {
-        assertThatThrownBy(
-                        () ->
-                                IntStream.range(0, MAX_SEEDS_TO_FIND)
-                                        .forEach(
-                                                seed ->
-                                                        new SiteMirrorSimulation(seed, fault)
-                                                                .run()))
-                .hasMessageContaining(violation);
+    void plantedFaultBetweenSites_isDetected(
+            PlantedFault fault, int recordedSeed, String violation) {
+        Seeds.assertFinds(
+                recordedSeed,
+                MAX_SEEDS_TO_FIND,
+                violation,
+                seed -> new SiteMirrorSimulation(seed, fault).run());
     }
 
     private static final class Simulation {
-        private final int seed;
-
         /** The planted fault: a node reports that it is frozen, but still accepts writes. */
         private final boolean freezesWithoutProtection;
 
@@ -94,7 +97,6 @@ class MirrorSimulationTest {
 
         Simulation(int seed, boolean freezesWithoutProtection) {
             this.freezesWithoutProtection = freezesWithoutProtection;
-            this.seed = seed;
             this.random = new Random(seed);
             mirror.nodes().forEach(node -> sessions.put(node, 1L));
             mirror.nodes().forEach(node -> views.put(node, mirror));
@@ -132,7 +134,7 @@ class MirrorSimulationTest {
         private void write(String node) {
             if (!readOnly.contains(node)
                     && (!freezesWithoutProtection || mirror.source().nodes().contains(node))) {
-                assertThat(mirror.source().nodes()).as("seed %d", seed).contains(node);
+                assertThat(mirror.source().nodes()).contains(node);
                 writes[mirror.source().number()]++;
             }
         }
@@ -180,7 +182,7 @@ class MirrorSimulationTest {
             }
             if (mirror.epoch() != before.epoch()) {
                 assertThat(report.copied())
-                        .as("seed %d: the writes that the switchover has copied", seed)
+                        .as("the writes that the switchover has copied")
                         .isEqualTo(writes[before.source().number()]);
                 writes[mirror.source().number()] = report.copied();
                 switchovers++;

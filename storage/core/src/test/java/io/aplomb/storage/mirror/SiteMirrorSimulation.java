@@ -81,7 +81,6 @@ final class SiteMirrorSimulation {
         }
     }
 
-    private final int seed;
     private final PlantedFault planted;
     private final Random random;
     private final Site first = new Site(MirrorTransitionsTest.created().withRemoteEnd(2), true);
@@ -93,7 +92,6 @@ final class SiteMirrorSimulation {
     private int switchovers;
 
     SiteMirrorSimulation(int seed, PlantedFault planted) {
-        this.seed = seed;
         this.planted = planted;
         this.random = new Random(seed);
         for (Site site : List.of(first, second)) {
@@ -371,9 +369,8 @@ final class SiteMirrorSimulation {
     private void require(boolean condition, String violation) {
         if (!condition) {
             throw new AssertionError(
-                    "seed %d: %s%n%s %s%n%s %s"
+                    "%s%n%s %s%n%s %s"
                             .formatted(
-                                    seed,
                                     violation,
                                     first.ticket,
                                     first.mirror,

@@ -2,6 +2,7 @@ package io.aplomb.balancer.protocol.fastcgi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,7 @@ class RecordReaderTest {
     @Test
     void bytes_random_areConsumedCompletely() {
         SplittableRandom random = new SplittableRandom(10);
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < Seeds.rounds(2_000); round++) {
             byte[] bytes = new byte[random.nextInt(1, 400)];
             random.nextBytes(bytes);
             for (int at = 0; at < bytes.length; at += 16) {

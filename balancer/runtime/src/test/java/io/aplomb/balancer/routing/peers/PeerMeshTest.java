@@ -9,6 +9,7 @@ import io.aplomb.balancer.routing.stick.EntryState;
 import io.aplomb.balancer.routing.stick.StickTable;
 import io.aplomb.balancer.routing.stick.StickTable.Origin;
 import io.aplomb.balancer.routing.stick.StoredValue;
+import io.aplomb.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -32,12 +33,16 @@ class PeerMeshTest {
     private final List<Direction> directions = new ArrayList<>();
 
     static IntStream seeds() {
-        return IntStream.range(0, 20);
+        return Seeds.of(20).stream();
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void start_underTraffic_losesNoCountAnywhere(int seed) throws PeerProtocolException {
+    void start_underTraffic_losesNoCountAnywhere(int seed) {
+        Seeds.run(seed, this::startUnderTraffic);
+    }
+
+    private void startUnderTraffic(int seed) throws PeerProtocolException {
         Random random = new Random(seed);
         List<Runnable> calls = new ArrayList<>();
         for (Machine one : machines) {

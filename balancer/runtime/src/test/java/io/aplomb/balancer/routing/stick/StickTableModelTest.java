@@ -7,6 +7,7 @@ import io.aplomb.balancer.expr.facts.TableEntry;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.StickTableSpec;
 import io.aplomb.balancer.model.StickTableSpec.KeyType;
+import io.aplomb.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies random operations to a table and to a simple list-based reference model. */
 class StickTableModelTest {
@@ -36,9 +38,17 @@ class StickTableModelTest {
 
     private final Map<Long, ModelEntry> model = new HashMap<>();
 
+    static IntStream seeds() {
+        return Seeds.startingAt(1, 5).stream();
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
-    void randomOperations_tableAndModelAgree(long seed) {
+    @MethodSource("seeds")
+    void randomOperations_tableAndModelAgree(int seed) {
+        Seeds.run(seed, this::operateRandomly);
+    }
+
+    private void operateRandomly(int seed) {
         var random = new SplittableRandom(seed);
         var table = new StickTable(spec(), () -> nowMs);
         Map<Long, List<TableEntry>> tracked = new HashMap<>();
@@ -53,7 +63,7 @@ class StickTableModelTest {
                 case 4 -> remove(table, key);
                 default -> count(table, key);
             }
-            compare(table, key, "seed " + seed + " step " + step);
+            compare(table, key, "step " + step);
         }
     }
 

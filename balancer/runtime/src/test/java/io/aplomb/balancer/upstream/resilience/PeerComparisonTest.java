@@ -7,6 +7,7 @@ import io.aplomb.balancer.upstream.resilience.PeerComparison.Attempt;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
 import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Reply;
 import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Request;
+import io.aplomb.testkit.Seeds;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -14,23 +15,20 @@ import org.junit.jupiter.api.Test;
 
 /** Simulates each scenario with seeds, at 3, 20 and 100 requests a second. */
 class PeerComparisonTest {
-    private static final int SEEDS = Integer.getInteger("aplomb.seeds", 6);
+    private static final Seeds SEEDS = Seeds.of(6);
     private static final long FAULT_MS = 20_000;
     private static final Request GET = new Request(1, true, ANY_SERVER, false);
     private static final Request POST = new Request(2, false, ANY_SERVER, false);
     private static final Reply NO_REPLY = new Reply(false, 60_000);
 
     private static void simulate(Request traffic, Consumer<SimulatedBackend> scenario) {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            SimulatedBackend backend = new SimulatedBackend(seed);
-            backend.every(List.of(333, 50, 10).get(seed % 3), () -> backend.send(traffic));
-            try {
-                backend.runHealthy(FAULT_MS);
-                scenario.accept(backend);
-            } catch (AssertionError failure) {
-                throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
-            }
-        }
+        SEEDS.forEach(
+                seed -> {
+                    SimulatedBackend backend = new SimulatedBackend(seed);
+                    backend.every(List.of(333, 50, 10).get(seed % 3), () -> backend.send(traffic));
+                    backend.runHealthy(FAULT_MS);
+                    scenario.accept(backend);
+                });
     }
 
     private static void assertHarmless(Consumer<SimulatedBackend> scenario) {

@@ -1,19 +1,14 @@
 package io.aplomb.vip.vrrp.sim;
 
-import java.util.Objects;
+import io.aplomb.testkit.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/**
- * Randomized election simulation that runs thousands of seeded schedules on a virtual clock. A
- * failure prints its seed. {@code APLOMB_VRRP_SEED} runs a single seed, and {@code
- * APLOMB_VRRP_SEEDS} sets the number of seeds.
- */
+/** Randomized election simulation that runs seeded schedules on a virtual clock. */
 @Execution(ExecutionMode.CONCURRENT)
 class ElectionSimulationTest {
-    private static final long SEEDS =
-            Long.parseLong(Objects.requireNonNullElse(System.getenv("APLOMB_VRRP_SEEDS"), "400"));
+    private static final Seeds SEEDS = Seeds.of(400);
 
     @Test
     void routers_afterRandomFaults_electBestAndFailOver() {
@@ -26,16 +21,14 @@ class ElectionSimulationTest {
     }
 
     private static void simulate(boolean grouped) {
-        String only = System.getenv("APLOMB_VRRP_SEED");
-        long first = only == null ? 0 : Long.parseLong(only);
-        long end = only == null ? SEEDS : first + 1;
-        for (long seed = first; seed < end; seed++) {
-            Schedule schedule = new Schedule(seed, grouped);
-            try {
-                schedule.run();
-            } catch (AssertionError | RuntimeException failed) {
-                throw new AssertionError("seed " + seed + ": " + schedule, failed);
-            }
-        }
+        SEEDS.forEach(
+                seed -> {
+                    Schedule schedule = new Schedule(seed, grouped);
+                    try {
+                        schedule.run();
+                    } catch (AssertionError | RuntimeException failed) {
+                        throw new AssertionError(schedule.toString(), failed);
+                    }
+                });
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.vip.vrrp.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.testkit.Seeds;
 import io.aplomb.vip.vrrp.wire.AdvertResult.Accepted;
 import io.aplomb.vip.vrrp.wire.AdvertResult.Discarded;
 import java.util.Arrays;
@@ -320,7 +321,7 @@ class AdvertReaderTest {
     void reader_ofAnyBytes_neverThrowsAndKnowsEveryReason() {
         Random random = new Random(112);
         DiscardCounters counters = new DiscardCounters();
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < Seeds.rounds(20_000); i++) {
             byte[] bytes = encode(i % 2 == 0 ? V3 : V2);
             for (int n = random.nextInt(4); n > 0; n--) {
                 bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
@@ -335,10 +336,12 @@ class AdvertReaderTest {
                 assertThat(why).isNotEmpty();
             }
         }
-        assertThat(counters.snapshot()).hasSize(DiscardReason.values().length);
-        assertThat(counters.of(DiscardReason.CHECKSUM)).isPositive();
-        assertThat(counters.of(DiscardReason.TRUNCATED)).isPositive();
-        assertThat(counters.of(DiscardReason.VRID)).isPositive();
+        if (Seeds.isRepresentative()) {
+            assertThat(counters.snapshot()).hasSize(DiscardReason.values().length);
+            assertThat(counters.of(DiscardReason.CHECKSUM)).isPositive();
+            assertThat(counters.of(DiscardReason.TRUNCATED)).isPositive();
+            assertThat(counters.of(DiscardReason.VRID)).isPositive();
+        }
     }
 
     private static IpAddress address(String text) {
