@@ -1,7 +1,8 @@
 package io.aplomb.testkit;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -26,7 +27,8 @@ public final class FakeSmtpServer implements Closeable {
 
     private static final long TIMEOUT_S = 60;
 
-    private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket socket =
+            new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress());
     private final BlockingQueue<List<String>> sessions = new LinkedBlockingQueue<>();
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private final AtomicInteger busy = new AtomicInteger();

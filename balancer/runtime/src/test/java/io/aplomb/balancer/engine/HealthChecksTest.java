@@ -29,7 +29,11 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,7 +41,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 
 class HealthChecksTest {
 
@@ -141,7 +144,7 @@ class HealthChecksTest {
 
     @Test
     void server_atAnAbstractUnixAddress_isCheckedThere() throws Exception {
-        String name = "aplomb-check-" + ProcessHandle.current().pid();
+        String name = "aplomb-check-" + UUID.randomUUID();
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
         try {
             int descriptor = AbstractSockets.listen(name, 1);

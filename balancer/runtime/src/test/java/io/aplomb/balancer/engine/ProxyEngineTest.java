@@ -12,12 +12,15 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /** Tests starting, reloading, draining, stopping and admission limits. */
 @Timeout(60)
@@ -224,17 +227,14 @@ class ProxyEngineTest {
                                     bind %1$s/a mode 600
                                     default_backend c
                                 backend c
-                                    server s abns@aplomb-test-%3$d
+                                    server s abns@aplomb-test-%3$s
                                 frontend h
-                                    bind abns@aplomb-test-%3$d
+                                    bind abns@aplomb-test-%3$s
                                     default_backend d
                                 backend d
                                     server s 127.0.0.1:%2$d
                                 """
-                                        .formatted(
-                                                directory,
-                                                origin.port(),
-                                                ProcessHandle.current().pid()));
+                                        .formatted(directory, origin.port(), UUID.randomUUID()));
                 Wire client = proxy.connect("f")) {
             client.send(GET);
             assertThat(client.readMessage()).endsWith("1");

@@ -1,12 +1,20 @@
 package io.aplomb.cluster.link;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,9 +26,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests real links over the loopback interface. The silence timeout is long, because the machine
@@ -187,6 +192,7 @@ class LinksTest {
     }
 
     @Test
+    @SlowTest
     void garbageAndIdleConnections_areBoundedAndHarmless() throws Exception {
         Node a = start("a", 1, LENIENT_SETTINGS);
         Node b = start("b", 1, LENIENT_SETTINGS);
@@ -335,13 +341,17 @@ class LinksTest {
         return node;
     }
 
-    /** Returns one address per network, each with an ephemeral port. */
+    /**
+     * Returns one address per network, each with a port that nothing else takes after the node has
+     * closed it.
+     */
     private static List<InetSocketAddress> loopback(int networks) throws IOException {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (int network = 1; network <= networks; network++) {
             addresses.add(
                     new InetSocketAddress(
-                            InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) network}), 0));
+                            InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) network}),
+                            Ports.free()));
         }
         return addresses;
     }

@@ -19,6 +19,11 @@ import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.model.TimePeriod;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
+
+import org.apache.commons.codec.digest.Crypt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -33,9 +38,6 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.apache.commons.codec.digest.Crypt;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the checks, events and stored state of a running monitoring node. */
 final class MonitorNodeTest {
@@ -160,7 +162,7 @@ final class MonitorNodeTest {
                 directory.resolve("auth.cf"),
                 "trap section\n127.0.0.1 shop " + Crypt.crypt("secret", "$6$salt") + "\n");
         try (DatagramSocket client = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            int port = freePort();
+            int port = Ports.free();
             try (MonitorFiles files = MonitorFiles.open(directory.resolve("kept"));
                     MonitorNode node = start(config(Optional.empty(), port), files)) {
                 send(client, port, "wrong", 0);
@@ -168,12 +170,6 @@ final class MonitorNodeTest {
                 assertThat(event()).isEqualTo("SERVICE_DOWN web:shop out of milk");
                 assertThat(node.views().getFirst().failures()).isEqualTo(1);
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

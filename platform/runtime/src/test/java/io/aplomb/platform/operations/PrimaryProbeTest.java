@@ -3,17 +3,21 @@ package io.aplomb.platform.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.testkit.Ports;
+
+import org.junit.jupiter.api.Test;
+
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.Test;
 
 class PrimaryProbeTest {
     @Test
     void server_hasAFaultOnlyIfItHangsOrHasEnded() throws Exception {
         PrimaryProbe probe;
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket server =
+                new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
             probe =
                     new PrimaryProbe(
                             "database",

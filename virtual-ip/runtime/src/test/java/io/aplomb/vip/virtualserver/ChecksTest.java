@@ -1,13 +1,16 @@
 package io.aplomb.vip.virtualserver;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import com.sun.net.httpserver.HttpServer;
+
 import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.testkit.Ports;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.Checker.HttpVersion;
 import io.aplomb.vip.model.Checker.Page;
@@ -17,6 +20,11 @@ import io.aplomb.vip.model.Checker.Timing;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.node.ScriptRunner;
 import io.aplomb.vip.virtualserver.RealServerCheck.Result;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -29,9 +37,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests of each check type against a healthy and an unhealthy server. */
 @Timeout(120)
@@ -45,9 +50,8 @@ class ChecksTest {
 
     @Test
     void tcp_connectsOrReportsReason() throws Exception {
-        int port;
-        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            port = server.getLocalPort();
+        int port = Ports.free();
+        try (ServerSocket _ = new ServerSocket(port, 5, InetAddress.getLoopbackAddress())) {
             assertThat(new TcpCheck(tcp(port)).run().success()).isTrue();
         }
         assertThatThrownBy(() -> new TcpCheck(tcp(port)).run())

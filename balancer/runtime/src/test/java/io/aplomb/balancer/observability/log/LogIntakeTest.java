@@ -1,19 +1,23 @@
 package io.aplomb.balancer.observability.log;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.model.LogForward;
 import io.aplomb.balancer.transport.BindFailure;
+import io.aplomb.testkit.Ports;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests receiving syslog over UDP and forwarding it. */
 @Timeout(60)
@@ -27,7 +31,7 @@ final class LogIntakeTest {
                 LogDispatcher logs =
                         new LogDispatcher(new LogIdentity(null, "aplomb", 1, ZoneOffset.UTC));
                 LogIntake intake = new LogIntake(logs, () -> 0)) {
-            int port = freePort(here);
+            int port = Ports.free();
             for (String format : List.of("raw", "short")) {
                 List<LogForward> sections = sections(port, receiver.getLocalPort(), format);
                 intake.prepare(sections);
@@ -40,12 +44,6 @@ final class LogIntakeTest {
                 assertThat(new String(got.getData(), 0, got.getLength(), US_ASCII))
                         .isEqualTo(format.equals("raw") ? "hello\n" : "<5>hello\n");
             }
-        }
-    }
-
-    private static int freePort(InetAddress here) throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, here)) {
-            return socket.getLocalPort();
         }
     }
 
