@@ -2,6 +2,9 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.secret.SecretSource;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,16 +13,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Registry of a node's resource agents, indexed by name. Thread-safe. */
 public final class Agents implements Closeable {
+
+    /** The warm-up takes less than a second, unless it hangs on a process that it examines. */
+    private static final long WARMUP_TIMEOUT_MS = 10_000;
 
     private final AgentPaths paths;
     private final ProcessExitWatcher exitWatcher;
     private final GratuitousArpSender arpSender;
     private final Map<String, Agent> classes;
     private final Map<String, Agent> builtIn = new TreeMap<>();
+    private final Thread warmup =
+            Thread.ofPlatform()
+                    .name("agent-warmup")
+                    .daemon()
+                    .unstarted(() -> AgentWarmup.run(this));
 
     private Agents(
             AgentPaths paths,
@@ -73,7 +83,7 @@ public final class Agents implements Closeable {
             Agents agents =
                     new Agents(
                             paths, devices, cluster, secrets, replacements, exitWatcher, arpSender);
-            Thread.ofPlatform().name("agent-warmup").daemon().start(() -> AgentWarmup.run(agents));
+            agents.warmup.start();
             return agents;
         } catch (RuntimeException defect) {
             exitWatcher.close();
@@ -116,9 +126,17 @@ public final class Agents implements Closeable {
         return exitWatcher;
     }
 
-    /** Stops all monitoring of processes. Resources are left running. */
+    /**
+     * Stops all monitoring of processes. Resources are left running. Waits for the warm-up, which
+     * writes to the run directory and has an address to remove.
+     */
     @Override
     public void close() {
+        try {
+            warmup.join(WARMUP_TIMEOUT_MS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
         arpSender.close();
         exitWatcher.close();
     }
