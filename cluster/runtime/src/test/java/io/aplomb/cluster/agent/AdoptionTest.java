@@ -9,6 +9,14 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how an executor takes over the resources of an earlier one. */
 @Timeout(120)
@@ -123,6 +126,7 @@ class AdoptionTest {
     }
 
     @Test
+    @SlowTest
     void killedDaemon_leavesItsServices_andTheirExitIsNoticed() throws Exception {
         first.close();
         Process daemon =

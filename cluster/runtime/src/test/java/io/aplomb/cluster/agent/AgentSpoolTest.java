@@ -1,8 +1,15 @@
 package io.aplomb.cluster.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -11,11 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the agent commands end to end, from the shell script to the node. */
 @Timeout(120)
@@ -71,10 +73,9 @@ class AgentSpoolTest {
     @Test
     void arguments_arriveUnchanged() throws Exception {
         String odd = "a  b\nç*$HOME'\\n\"";
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        paths.tools().resolve("attrd_updater").toString(), "-n", "odd", "-U", odd);
-        assertThat(builder.start().waitFor()).isZero();
+        // The JDK would encode an argument in the character set of the locale.
+        Path file = Files.writeString(home.resolve("argument"), odd);
+        assertThat(sh("attrd_updater -n odd -U \"$(cat '" + file + "')\"").rc()).isZero();
         assertThat(cluster.attributes).containsEntry("alpha/TRANSIENT/odd", odd);
     }
 

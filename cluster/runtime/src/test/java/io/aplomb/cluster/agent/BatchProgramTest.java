@@ -3,12 +3,10 @@ package io.aplomb.cluster.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.Semaphore;
+import io.aplomb.testkit.SlowTest;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -16,8 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+
 @Timeout(60)
 class BatchProgramTest {
+    private static final int SIGALRM = 14;
+
     @TempDir private Path directory;
     private final Semaphore exits = new Semaphore(0);
 
@@ -55,6 +61,7 @@ class BatchProgramTest {
     }
 
     @Test
+    @SlowTest
     void run_endsAtItsLimit() throws Exception {
         start("tail -f /dev/null", 1);
         exits.acquire();
@@ -63,6 +70,7 @@ class BatchProgramTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"./slow", "./slow; :", "trap : TERM; ./slow; :", "setsid ./slow"})
+    @SlowTest
     void stop_givesTheProgramOneSignalAndItsTime(String command) throws Exception {
         SlowProgram slow = new SlowProgram(directory);
         start(command, 60);
@@ -72,9 +80,21 @@ class BatchProgramTest {
     }
 
     @Test
+    @SlowTest
     void limit_givesAProgramBehindAShellItsTime() throws Exception {
         SlowProgram slow = new SlowProgram(directory);
-        start("./slow; :", 2);
+        start("./slow; :", 600);
+        slow.awaitStart();
+
+        // timeout(1) takes SIGALRM for the end of its time, which thus cannot precede the start.
+        int wrapper =
+                new ProcessRecord(AgentPaths.of("n", directory), "task")
+                        .running()
+                        .orElseThrow()
+                        .pid();
+        long timeout =
+                ProcessHandle.of(wrapper).orElseThrow().children().findFirst().orElseThrow().pid();
+        assertThat(Processes.signal((int) timeout, SIGALRM)).isTrue();
         exits.acquire();
         program("").stop();
         assertThat(slow.notes()).isEqualTo(SlowProgram.CLEAN_EXIT);
@@ -82,6 +102,7 @@ class BatchProgramTest {
     }
 
     @Test
+    @SlowTest
     void interrupt_givesTheCallersProgramOneSignalAndItsTime() throws Exception {
         SlowProgram slow = new SlowProgram(directory);
         ChildProcess child = ChildProcess.start(program("./slow; :").prepare(_ -> "value"));

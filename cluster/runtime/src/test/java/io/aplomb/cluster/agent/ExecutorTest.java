@@ -1,7 +1,8 @@
 package io.aplomb.cluster.agent;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.OperationResult;
@@ -13,20 +14,22 @@ import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import io.aplomb.testkit.SlowTest;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 
 /** Tests the executor with shell agents that the test writes itself. */
 @Timeout(120)
@@ -70,7 +73,7 @@ class ExecutorTest {
                     while [ ! -s "$pid" ]; do sleep 0.01; done; exit 0;;
                   stop) kill "$(cat "$pid")" 2>/dev/null; rm -f "$pid"; exit 0;;
                   monitor) [ -s "$pid" ] || exit 7
-                    [ -d "/proc/$(cat "$pid")" ] && exit 0
+                    [ -e "/proc/$(cat "$pid")/cwd" ] && exit 0
                     echo 'ocf-exit-reason:daemon died' >&2; exit 1;;
                 esac
                 """);
@@ -156,6 +159,7 @@ class ExecutorTest {
     }
 
     @Test
+    @SlowTest
     void hungAgent_isKilledWithItsDescendants_afterItsTimeout() throws Exception {
         fixture.submit("a", TOOL, "hang", 0, 2_500, Map.of());
         OperationResult result = fixture.next();
@@ -163,13 +167,10 @@ class ExecutorTest {
         assertThat(result.exitReason()).isEqualTo("Resource agent did not complete within 2500ms");
         assertThat(result.executedMs()).isGreaterThanOrEqualTo(2_500 + OperationSchedule.GRACE_MS);
         // A killed process takes a moment to exit.
-        for (int pid : MarkedProcesses.of(fixture.paths(), "a").keySet()) {
-            Optional<ProcessHandle> dying = ProcessHandle.of(pid);
-            if (dying.isPresent()) {
-                dying.get().onExit().get(60, SECONDS);
-            }
-        }
-        assertThat(MarkedProcesses.of(fixture.paths(), "a")).isEmpty();
+        Polling.await(
+                "the processes exit",
+                () -> MarkedProcesses.of(fixture.paths(), "a").isEmpty(),
+                () -> MarkedProcesses.of(fixture.paths(), "a").toString());
     }
 
     @Test
@@ -216,7 +217,7 @@ class ExecutorTest {
     void stopAll_stopsWhatIsHeld_andEndsMonitors() throws Exception {
         fixture.run("a", TOOL, "start", Map.of());
         fixture.run("b", TOOL, "start", Map.of());
-        fixture.submit("a", TOOL, "monitor", 10_000, 5_000, Map.of("rc", "0"));
+        fixture.submit("a", TOOL, "monitor", 3_600_000, 30_000, Map.of("rc", "0"));
         assertThat(fixture.next().rc()).isZero();
         assertThat(fixture.executor().recurring()).hasSize(1);
         assertThat(fixture.executor().stopAll()).isEmpty();

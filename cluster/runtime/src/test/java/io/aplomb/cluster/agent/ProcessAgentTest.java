@@ -10,6 +10,17 @@ import io.aplomb.cluster.watchdog.TargetProcesses;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,13 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code aplomb:Process}. */
 @Timeout(120)
@@ -130,6 +134,7 @@ class ProcessAgentTest {
     }
 
     @Test
+    @SlowTest
     void stop_killsDescendants_evenInOtherSessionsOrIgnoringSignals() throws Exception {
         Path ready = home.resolve("ready");
         String script =
@@ -139,9 +144,12 @@ class ProcessAgentTest {
         Map<String, String> parameters =
                 Map.of("command", script, "health", "test -e " + ready, "log", "/dev/null");
         assertThat(run("start", parameters).succeeded()).isTrue();
-        assertThat(MarkedProcesses.of(fixture.paths(), "p").size()).isGreaterThanOrEqualTo(3);
+        Polling.await(
+                "three processes",
+                () -> MarkedProcesses.of(fixture.paths(), "p").size() >= 3,
+                () -> MarkedProcesses.of(fixture.paths(), "p").toString());
         // Only the last quarter of the timeout is left for finding and killing the processes.
-        fixture.submit("p", NAME, "stop", 0, 6_000, parameters);
+        fixture.submit("p", NAME, "stop", 0, OperationSchedule.DEFAULT_TIMEOUT_MS, parameters);
         OperationResult stopped = fixture.next();
         assertThat(stopped.succeeded()).as(stopped.toString()).isTrue();
         assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
@@ -175,13 +183,18 @@ class ProcessAgentTest {
                 "(setsid ./slow &); exec sleep 1000",
                 "(trap '' TERM; exec sleep 1000) & ./slow; :"
             })
+    @SlowTest
     void stop_givesTheProgramOneSignalAndItsTime_behindAnyWrapper(String command) throws Exception {
         assertThat(stopSlowProgram(command, 600_000)).isEqualTo(SlowProgram.CLEAN_EXIT);
     }
 
     @Test
+    @SlowTest
     void stop_reachesTheProgram_ifItsWrapperHandlesTheSignalAndExits() throws Exception {
-        assertThat(stopSlowProgram("trap exit TERM; ./slow & wait", 8_000))
+        assertThat(
+                        stopSlowProgram(
+                                "trap exit TERM; ./slow & wait",
+                                OperationSchedule.DEFAULT_TIMEOUT_MS))
                 .isEqualTo(SlowProgram.CLEAN_EXIT);
     }
 
@@ -206,6 +219,7 @@ class ProcessAgentTest {
     }
 
     @Test
+    @SlowTest
     void processThatNeverBecomesHealthy_timesOut_andIsStopped() throws Exception {
         Map<String, String> parameters = new HashMap<>();
         parameters.put("command", "sleep 1000");

@@ -9,6 +9,14 @@ import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,11 +29,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb:Tomcat} with the real Tomcat that the build of examples/progres unpacks. */
 @Timeout(300)
@@ -87,6 +90,7 @@ class TomcatAgentTest {
     }
 
     @Test
+    @SlowTest
     void instancesOfOneHome_serveSideBySide_andTheDeathOfOneIsNoticedAtOnce() throws Exception {
         Path application = application();
         Map<String, String> one = instance("one", application);
@@ -119,6 +123,7 @@ class TomcatAgentTest {
     }
 
     @Test
+    @SlowTest
     void base_isCreatedOnce_andOperatorChangesAreKept() throws Exception {
         Map<String, String> one = instance("one", application());
         Path base = home.resolve("base");

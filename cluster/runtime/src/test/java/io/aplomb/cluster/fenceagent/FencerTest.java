@@ -9,9 +9,20 @@ import io.aplomb.cluster.fence.FenceConfiguration;
 import io.aplomb.cluster.fence.FenceDevice;
 import io.aplomb.cluster.fence.FenceLevel;
 import io.aplomb.cluster.fence.FenceMetadata;
+import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Executables;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,12 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the fencer with real agents: the distribution's and some that the test writes. */
 @Timeout(180)
@@ -134,6 +139,7 @@ class FencerTest {
     }
 
     @Test
+    @SlowTest
     void failure_isTriedTwice_andReported() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             fencer.configure(of(device(Map.of("pcmk_host_list", "n1", "fail", "off"))));
@@ -147,6 +153,7 @@ class FencerTest {
     }
 
     @Test
+    @SlowTest
     void hungAgent_isKilledWithItsDescendants() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             Map<String, String> parameters =
@@ -155,11 +162,11 @@ class FencerTest {
             FencingRecord record = fence(fencer, "n1", "off");
             assertThat(record.succeeded()).isFalse();
             assertThat(record.detail()).isEqualTo("test: off: timed out");
-            long pid = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
-            var process = ProcessHandle.of(pid);
-            if (process.isPresent()) {
-                process.get().onExit().get(LIMIT_S, TimeUnit.SECONDS);
-            }
+            int pid = Integer.parseInt(Files.readString(directory.resolve("pid")).strip());
+            Polling.await(
+                    "the child exits",
+                    () -> ProcessTable.running(pid).isEmpty(),
+                    () -> "process " + pid);
         }
     }
 
@@ -190,6 +197,7 @@ class FencerTest {
     }
 
     @Test
+    @SlowTest
     void registry_monitorsADevice_andReportsWhyItFails() throws Exception {
         try (Fencer fencer = fencer(agents)) {
             FencerRegistry registry = new FencerRegistry(fencer);

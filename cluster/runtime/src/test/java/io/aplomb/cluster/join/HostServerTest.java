@@ -1,8 +1,9 @@
 package io.aplomb.cluster.join;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aplomb.cluster.pki.CertificateRequest;
 import io.aplomb.cluster.pki.ClusterAuthority;
@@ -14,6 +15,15 @@ import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.RecentLines;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -39,12 +49,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests authentication between machines over the loopback interface. */
 @Timeout(120)
@@ -121,6 +125,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void provisionedToken_servesManyMachines() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -132,6 +137,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void wrongTokens_triggerARateLimit_thatAlsoBlocksTheRightToken() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -287,6 +293,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void garbageAndIdleConnections_doNotBlockOtherClients() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);

@@ -2,6 +2,7 @@ package io.aplomb.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.cluster.agent.AgentServices.Location;
 import io.aplomb.cluster.agent.AgentServices.Node;
@@ -10,11 +11,14 @@ import io.aplomb.cluster.agent.AgentServices.Store;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests agents' queries and updates against the real state machine. */
 @Timeout(90)
@@ -39,9 +43,14 @@ class AgentRequestHandlerTest {
     }
 
     @Test
+    @SlowTest
     void dampenedChanges_areMerged_andVisibleLocallyMeanwhile() throws Exception {
+        long startNs = System.nanoTime();
         handler.attribute("alpha", "pingd", "100", Store.TRANSIENT, "1s");
         handler.attribute("alpha", "pingd", "200", Store.TRANSIENT, "1s");
+        assumeTrue(
+                System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(1),
+                "the computer was too busy for two changes within a second");
         assertThat(handler.attribute("alpha", "pingd", Store.TRANSIENT)).contains("200");
         assertThat(cluster.commands.poll(60, TimeUnit.SECONDS))
                 .isEqualTo(new Command.SetAttribute("alpha", "pingd", "200"));

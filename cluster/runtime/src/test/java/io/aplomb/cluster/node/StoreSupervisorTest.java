@@ -15,7 +15,13 @@ import io.aplomb.cluster.store.StoreTimings;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,9 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests supervised stores with TLS on loopback addresses, without the rest of their nodes. */
 class StoreSupervisorTest {
@@ -49,6 +52,10 @@ class StoreSupervisorTest {
 
     @TempDir Path directory;
     private final List<Node> nodes = new ArrayList<>();
+
+    /** A test that a missed deadline would disturb sets the standard timings before it starts. */
+    private StoreTimings timings = TIMINGS;
+
     private final CompletableFuture<Throwable> halted = new CompletableFuture<>();
 
     @SuppressWarnings("NullAway.Init") // set by start
@@ -63,7 +70,9 @@ class StoreSupervisorTest {
     }
 
     @Test
+    @SlowTest
     void failedListener_isReopened_andItsStateNeverGoesBackwards() throws Exception {
+        timings = StoreTimings.STANDARD;
         start(Member.Kind.VOTER, Member.Kind.LISTENER);
         Node listener = nodes.getLast();
         configure(listener, "first");
@@ -81,6 +90,7 @@ class StoreSupervisorTest {
     }
 
     @Test
+    @SlowTest
     void idleStore_isCheckedWithoutAppending_untilItsDiskFails() throws Exception {
         Node first = start(Member.Kind.VOTER, Member.Kind.VOTER, Member.Kind.LISTENER);
         AtomicLong index = new AtomicLong();
@@ -107,6 +117,7 @@ class StoreSupervisorTest {
     }
 
     @Test
+    @SlowTest
     void hungStateMachine_isReported_andHaltsTheProcess() throws Exception {
         Node node = start(Member.Kind.VOTER);
         CompletableFuture<Void> released = new CompletableFuture<>();
@@ -123,6 +134,7 @@ class StoreSupervisorTest {
     }
 
     @Test
+    @SlowTest
     void storeThatThisProcessHasNotClosed_haltsTheProcess() throws Exception {
         start(Member.Kind.VOTER);
 
@@ -132,12 +144,12 @@ class StoreSupervisorTest {
     }
 
     @Test
+    @SlowTest
     void twoVoters_withOneFailedStore_nameIt_andReportTheQuorumOnce() throws Exception {
         Node healthy = start(Member.Kind.VOTER, Member.Kind.VOTER);
         Node failed = nodes.getLast();
         configure(failed, "first");
         Path obstacle = Files.createDirectory(directory.resolve("node2/store/write-test"));
-        healthy.quorum.clear();
 
         failed.failOnce();
         healthy.store.submitLater(new Command.AlertsDelivered(Map.of()));
@@ -146,14 +158,22 @@ class StoreSupervisorTest {
                 "the cause",
                 () -> healthy.store.problem().contains("node2 is running but its store"));
         await("the advice", () -> failed.store.problem().contains("Free some disk space"));
-        await("the loss", () -> !healthy.quorum.isEmpty());
+        // A busy computer can add a loss and a return before or after these.
+        await("the loss", () -> !healthy.quorum.isEmpty() && !healthy.quorum.getLast());
+        int reports = healthy.quorum.size();
         Files.delete(obstacle);
-        await("the return", () -> healthy.quorum.size() > 1);
-        assertThat(healthy.quorum).startsWith(false, true);
+        await("the return", () -> healthy.quorum.size() > reports);
+        for (int i = 0; i <= reports; i++) {
+            assertThat(healthy.quorum.get(i))
+                    .as("report %d of %s", i, healthy.quorum)
+                    .isEqualTo(i % 2 == 1);
+        }
     }
 
     @Test
+    @SlowTest
     void restartedNode_knowsTheLatestConfigurationAlone_andReplaysNoCommand() throws Exception {
+        timings = StoreTimings.STANDARD;
         Node first = start(Member.Kind.VOTER, Member.Kind.VOTER);
         configure(first, "old");
         configure(first, "latest");
@@ -324,7 +344,7 @@ class StoreSupervisorTest {
                             "id",
                             me,
                             renewal,
-                            defaults.withStore(TIMINGS),
+                            defaults.withStore(timings),
                             _ -> true);
             state = new ReplicatedClusterState(membership, defaults.versions(), this::changed);
             store = new StoreSupervisor(local, membership, state, this);

@@ -3,19 +3,24 @@ package io.aplomb.cluster.notify;
 import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
 import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 
 /** Tests alerts with real scripts. */
 @Timeout(120)
@@ -101,6 +106,7 @@ class ScriptAlertsTest {
     }
 
     @Test
+    @SlowTest
     void script_thatTimesOut_isKilledWithItsDescendants_andTheNextEventIsDelivered()
             throws Exception {
         Path script =
@@ -118,8 +124,11 @@ class ScriptAlertsTest {
         }
 
         assertThat(output()).content().isEqualTo("member\nlost\n");
-        long pid = Long.parseLong(Files.readString(Path.of(output() + ".pid")).strip());
-        ProcessHandle.of(pid).ifPresent(sleep -> sleep.onExit().join());
+        int pid = Integer.parseInt(Files.readString(Path.of(output() + ".pid")).strip());
+        Polling.await(
+                "the child exits",
+                () -> ProcessTable.running(pid).isEmpty(),
+                () -> "process " + pid);
     }
 
     @Test
@@ -151,6 +160,7 @@ class ScriptAlertsTest {
     }
 
     @Test
+    @SlowTest
     void script_groupedByCause_runsOncePerIncident() throws Exception {
         Path script =
                 script(

@@ -3,17 +3,11 @@ package io.aplomb.cluster.notify;
 import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
 import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import io.aplomb.testkit.SlowTest;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +32,16 @@ import org.snmp4j.smi.OID;
 import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** Tests SNMP alerts against a trap receiver. */
 @Timeout(120)
@@ -190,6 +194,7 @@ class TrapAlertsTest {
     }
 
     @Test
+    @SlowTest
     void version3_isAuthenticatedAndEncrypted() throws Exception {
         Path password = Files.writeString(directory.resolve("auth"), "authenticate\n");
         Path key = Files.writeString(directory.resolve("priv"), "keepitsecret\n");
@@ -220,6 +225,7 @@ class TrapAlertsTest {
     }
 
     @Test
+    @SlowTest
     void invalidRecipient_doesNotBlockLaterAlerts() throws Exception {
         try (AlertClusterFixture cluster =
                 new AlertClusterFixture(alert("aplomb:snmp", recipient("r", "127.0.0.1:none")))) {

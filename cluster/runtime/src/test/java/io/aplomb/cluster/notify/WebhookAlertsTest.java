@@ -3,13 +3,23 @@ package io.aplomb.cluster.notify;
 import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
 import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+
 import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -27,15 +37,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests webhook alerts against an HTTP server. */
 @Timeout(120)
@@ -142,6 +148,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void receiver_withAPrivateCa_isTrustedThroughTheCaFile() throws Exception {
         try (Receiver receiver = new Receiver(secureServer(), 0, 0);
                 AlertClusterFixture cluster =
@@ -203,6 +210,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void secrets_inTheAddressAndInAHeader_areExpanded() throws Exception {
         try (Receiver receiver = new Receiver(0, 0);
                 AlertClusterFixture cluster =
@@ -222,6 +230,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void serverError_isRetried_withTheSameDeliveryId() throws Exception {
         try (Receiver receiver = new Receiver(2, 503);
                 AlertClusterFixture cluster =
@@ -238,6 +247,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void receiver_thatRefuses_isNotTriedAgain() throws Exception {
         try (Receiver receiver = new Receiver(1, 403);
                 AlertClusterFixture cluster =
@@ -252,6 +262,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void invalidUrl_doesNotBlockLaterAlerts() throws Exception {
         try (AlertClusterFixture cluster =
                 new AlertClusterFixture(alert("aplomb:webhook", recipient("r", "no url at all")))) {

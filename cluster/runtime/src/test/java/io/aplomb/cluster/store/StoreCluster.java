@@ -1,5 +1,7 @@
 package io.aplomb.cluster.store;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -15,7 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Test cluster of in-process stores, with a separate {@link Relay} from each node to each other.
@@ -25,7 +26,7 @@ final class StoreCluster implements AutoCloseable {
     /** Timeout that only a failing test reaches. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Fast elections, with a command deadline that only a failing test reaches. */
+    /** Fast elections. A busy computer changes the leader at any time, which a test must allow. */
     static final StoreTimings QUICK = timings(150);
 
     /** The shipped election timers, with a command deadline that only a failing test reaches. */
@@ -62,7 +63,7 @@ final class StoreCluster implements AutoCloseable {
 
     /** Bootstraps a cluster with the given number of voters and waits for a leader. */
     static StoreCluster of(Path root, int voters) throws Exception {
-        return of(root, voters, QUICK);
+        return of(root, voters, STEADY);
     }
 
     static StoreCluster of(Path root, int voters, StoreTimings timings) throws Exception {

@@ -1,6 +1,7 @@
 package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.get;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,17 +9,20 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.cluster.store.ratis.GroupFiles;
 import io.aplomb.cluster.store.ratis.SegmentFile;
 import io.aplomb.host.file.FileTrees;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreDiskTest {
@@ -55,6 +59,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void tornLastWrite_isRemovedWithoutDataLoss(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();
@@ -78,6 +83,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void damageInTheMiddle_preventsTheStartWithARemedy(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();
@@ -98,6 +104,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void missingData_isNotTreatedAsANewNode(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
@@ -116,6 +123,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void emptyVote_preventsTheStartWithARemedy(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
@@ -128,6 +136,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void membership_thatRatisHasFailedToWrite_isWrittenBeforeASnapshot(@TempDir Path root)
             throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
@@ -152,6 +161,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void directoryOfAnotherNode_isRefused(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();

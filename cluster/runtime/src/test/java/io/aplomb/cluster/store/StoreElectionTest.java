@@ -2,17 +2,22 @@ package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
+@SlowTest
 class StoreElectionTest {
     @Test
     void leaderKilled_survivorsKeepAllAcknowledgedCommands(@TempDir Path root) throws Exception {
@@ -46,7 +51,7 @@ class StoreElectionTest {
     @Test
     void follower_thatLostPowerDuringAHandshake_receivesEntriesAgain(@TempDir Path root)
             throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode follower = cluster.others(leader).getFirst();
             Relay relay = cluster.relay(leader, follower);
@@ -92,7 +97,7 @@ class StoreElectionTest {
 
     @Test
     void transfer_toAnother_makesItLead(@TempDir Path root) throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode successor = cluster.others(leader).getFirst();
             StoreNode third = cluster.others(leader).getLast();

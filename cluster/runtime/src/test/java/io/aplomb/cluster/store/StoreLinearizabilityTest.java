@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.LinearizabilityChecker;
 import io.aplomb.testkit.LinearizabilityChecker.Operation;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,9 +19,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Clients on all nodes read, write and compare-and-set while leaders are killed and partitioned.
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * the verdict.
  */
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
+@SlowTest
 class StoreLinearizabilityTest {
     private static final int REGISTERS = 3;
     private static final int VALUES = 4;
@@ -33,7 +37,7 @@ class StoreLinearizabilityTest {
 
     @Test
     void historyUnderKillsAndPartitions_isLinearizable(@TempDir Path root) throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 5)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 5, StoreCluster.QUICK)) {
             List<CompletableFuture<Void>> clients = new ArrayList<>();
             for (int i = 0; i < 10; i++) {
                 StoreNode node = cluster.nodes().get(i % 5);
@@ -46,12 +50,13 @@ class StoreLinearizabilityTest {
                 leaderKilled(cluster);
                 leaderCutOffWithAnother(cluster);
             }
+            cluster.await("more than 50 operations", () -> history.size() > 50);
             over.countDown();
             for (CompletableFuture<Void> client : clients) {
                 StoreCluster.get(client);
             }
             cluster.settle();
-            assertThat(history.size()).isGreaterThan(50);
+
             assertThat(history.violation("")).isEmpty();
             System.out.printf(
                     "%d operations, of %d the outcome unknown%n",

@@ -2,27 +2,32 @@ package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.RecentLines;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.aplomb.testkit.SlowTest;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
+@SlowTest
 class StoreMembersTest {
     @Test
     void members_addedReplacedAndRemovedUnderLoad_loseNothing(@TempDir Path root) throws Exception {
-        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.QUICK)) {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
             StoreNode two = cluster.add("n2", "a", Member.ORDINARY);
             StoreNode three = cluster.add("n3", "a", Member.ORDINARY);
@@ -36,7 +41,9 @@ class StoreMembersTest {
             four.join(1);
             five.join(1);
             get(one.store().setMembers(members(List.of(one, two, three), List.of(four, five))));
-            assertThat(four.store().status().role()).isEqualTo(StoreStatus.Role.LISTENER);
+            cluster.await(
+                    "the listener",
+                    () -> four.store().status().role() == StoreStatus.Role.LISTENER);
             get(two.store().setMembers(members(List.of(one, two, three, four), List.of(five))));
             cluster.await(
                     "a vote for the listener",
@@ -182,7 +189,7 @@ class StoreMembersTest {
 
     @Test
     void singleVoter_growsToThreeAndShrinksAgain(@TempDir Path root) throws Exception {
-        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.QUICK)) {
+        try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
             List<StoreNode> nodes = new ArrayList<>();
             for (int i = 1; i <= 3; i++) {
                 nodes.add(cluster.add("n" + i, "a", Member.ORDINARY));

@@ -1,16 +1,22 @@
 package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.get;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreTest {
@@ -28,6 +34,7 @@ class StoreTest {
     }
 
     @Test
+    @SlowTest
     void ownCommandsApplied_onAnyNode_waitsForTheLocalStateMachine(@TempDir Path root)
             throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
@@ -42,6 +49,7 @@ class StoreTest {
     }
 
     @Test
+    @SlowTest
     void ownCommandsApplied_majorityLostAfterTheCommit_succeeds(@TempDir Path root)
             throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
@@ -58,6 +66,7 @@ class StoreTest {
     }
 
     @Test
+    @SlowTest
     void node_restarted_recoversItsState(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode follower = cluster.others(cluster.leader()).getFirst();
@@ -72,6 +81,7 @@ class StoreTest {
     }
 
     @Test
+    @SlowTest
     void follower_farBehind_catchesUpBySnapshot(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
@@ -93,6 +103,7 @@ class StoreTest {
      * The entries buffered in transit arrive together with the snapshot that was sent after them.
      */
     @Test
+    @SlowTest
     void leader_cutOffBeyondASnapshot_catchesUp(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             for (int round = 1; round <= 3; round++) {
@@ -110,13 +121,16 @@ class StoreTest {
 
     /** Increments 1500 times and fills two log segments, which a snapshot then purges. */
     private static void countBeyondSnapshot(StoreNode at) throws Exception {
-        List<CompletableFuture<String>> written = new ArrayList<>();
-        String filler = "filler=" + "x".repeat(1500);
+        List<CompletableFuture<byte[]>> written = new ArrayList<>();
+        byte[] filler = ("filler=" + "x".repeat(1500)).getBytes(UTF_8);
+        // Only the time between two commits is limited, so that a busy computer can work off the
+        // backlog.
+        Duration deadline = Duration.ofHours(1);
         for (int i = 0; i < 1500; i++) {
-            written.add(at.submit("count+"));
-            written.add(at.submit(filler));
+            written.add(at.store().submit("count+".getBytes(UTF_8), deadline));
+            written.add(at.store().submit(filler, deadline));
         }
-        for (CompletableFuture<String> one : written) {
+        for (CompletableFuture<byte[]> one : written) {
             get(one);
         }
     }

@@ -2,16 +2,21 @@ package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
+import io.aplomb.testkit.SystemTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that the shipped timers tolerate bad links, and that failover does not wait for them. */
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
@@ -29,6 +34,7 @@ class StoreTimingsTest {
     @TempDir Path root;
 
     @Test
+    @SlowTest
     void silentLeader_isReplacedWithoutTimers_evenIfTheFirstCandidateIsBehind() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -51,6 +57,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void silentLeader_isReplacedWithoutTimers_evenIfOnlyTheWitnessIsUpToDate() throws Exception {
         try (StoreCluster cluster = new StoreCluster(root, null, WITHOUT_TIMERS)) {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
@@ -75,6 +82,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void leaderThatResigns_isReplacedByTheServerThatItCouldNotReach() throws Exception {
         try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
@@ -97,6 +105,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void suspicionByAMinority_leavesTheLeaderInPlace() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -120,22 +129,27 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void leaderWithoutAMajority_stepsDown_evenWhileItIsWrittenTo() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             get(leader.submit("a=1"));
 
             cluster.partition(List.of(leader));
-            for (int i = 0; i < 100 && leader.leads(); i++) {
-                assertThat(failure(leader.store().submit(COMMAND, Duration.ofMillis(100))))
-                        .isPresent();
-            }
-
-            assertThat(leader.leads()).isFalse();
+            Polling.await(
+                    "the leader steps down",
+                    0,
+                    () -> {
+                        assertThat(failure(leader.store().submit(COMMAND, Duration.ofMillis(100))))
+                                .isPresent();
+                        return !leader.leads();
+                    },
+                    cluster::state);
         }
     }
 
     @Test
+    @SlowTest
     void leaderOfTwo_stepsDownWithoutTimers_whenTheOtherIsReportedDead() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 2, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -150,6 +164,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void followerThatIsSlowerThanTheMajority_appliesWithoutARegularHeartbeat() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -169,8 +184,9 @@ class StoreTimingsTest {
      * it, and needs the timers. These alone would never replace a leader that works.
      */
     @Test
+    @SlowTest
     void leaderThatHandsOver_hasASuccessorBeforeItCloses() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             get(leader.submit("a=1"));
 
@@ -187,9 +203,11 @@ class StoreTimingsTest {
         }
     }
 
+    /** A system test, because a busy computer adds to the delays that the timers must outlast. */
     @Test
+    @SystemTest
     void slowAndLossyLinks_keepTheLeaderAndCommit() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode follower = cluster.others(leader).getFirst();
             get(follower.submit("warm=1"));
@@ -205,9 +223,11 @@ class StoreTimingsTest {
         }
     }
 
+    /** A system test, because it asserts a limit on real time. */
     @Test
+    @SystemTest
     void blackoutOfTwoSeconds_isFollowedByACommitWithinTheDeadline() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode follower = cluster.others(cluster.leader()).getFirst();
             get(follower.submit("warm=1"));
 

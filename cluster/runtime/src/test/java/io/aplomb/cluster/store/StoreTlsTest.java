@@ -1,6 +1,7 @@
 package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.get;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.pki.ClusterAuthority;
@@ -8,6 +9,12 @@ import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -20,9 +27,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreTlsTest {
@@ -44,10 +48,11 @@ class StoreTlsTest {
     }
 
     private static StoreCluster cluster(Path root, ClusterAuthority authority) throws Exception {
-        return new StoreCluster(root, tls(authority), StoreCluster.QUICK);
+        return new StoreCluster(root, tls(authority), StoreCluster.STEADY);
     }
 
     @Test
+    @SlowTest
     void nodesOfOneAuthority_canConnect(@TempDir Path root) throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("test", Instant.now());
         try (StoreCluster cluster = cluster(root, authority)) {
@@ -64,6 +69,7 @@ class StoreTlsTest {
     }
 
     @Test
+    @SlowTest
     void formerMember_cannotCommit_onConnectionsThatAreStillOpen(@TempDir Path root)
             throws Exception {
         StoreTls valid = tls(ClusterAuthority.create("test", Instant.now()));

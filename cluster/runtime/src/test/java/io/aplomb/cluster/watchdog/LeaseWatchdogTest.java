@@ -11,6 +11,13 @@ import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -26,10 +33,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the daemon's side of the lease watchdog against real watchdog processes. Needs no
@@ -110,6 +113,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void shutDown_stopsTheResourcesDespiteAValidLease_andLeavesNothing() throws Exception {
         LeaseWatchdog watchdog = startWith(stopping("db"));
         int pid = watchdog.pid();
@@ -126,9 +130,10 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void missingProgram_isReportedAsNotStarted_andTheShutdownAsIncomplete() throws Exception {
         StopStep step =
-                new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 1_000);
+                new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 60_000);
         LeaseWatchdog watchdog =
                 startWith(new LeasedResource("x", Set.of(), List.of(), List.of(step), List.of()));
 
@@ -139,6 +144,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void nextDaemon_attaches_andTakesOverTheState() throws Exception {
         LeaseWatchdog first = startWith(stopping("db"));
         Peer peer =
@@ -162,6 +168,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void watchdogOfAnotherBuild_isReplaced_andItsSuccessorGuardsTheResources() throws Exception {
         LeaseWatchdog first = startWith(stopping("db"));
         int pid = first.pid();
@@ -180,6 +187,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void hungWatchdog_blocksNoCaller_andIsReplaced() throws Exception {
         LeaseWatchdog watchdog = startWith(stopping("db"));
         int first = watchdog.pid();
@@ -201,9 +209,11 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void noWorkingWatchdog_andTheLeaseRunsOut_theDaemonLearnsOfTheExpiry() throws Exception {
         LeaseWatchdog watchdog = startWith(stopping("db"));
-        SoleVoter.expiring(700, LeaseExpiryPolicy.STOP, Set.of()).forEach(watchdog::configure);
+        // The lease outlasts the 5 s after which a watchdog that has not answered is replaced.
+        SoleVoter.expiring(6_000, LeaseExpiryPolicy.STOP, Set.of()).forEach(watchdog::configure);
         watchdog.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
         // A new process cannot listen without the directory.
         Path moved = directory.resolveSibling(directory.getFileName() + "-moved");
@@ -220,6 +230,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void deadWatchdog_isReplaced_andItsSuccessorRenewsTheLeaseWithTheSameKeys() throws Exception {
         Peer one = member(SoleVoter.NAME);
         Peer two = member("node2");

@@ -1,22 +1,14 @@
 package io.aplomb.cluster.store.ratis;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import io.aplomb.testkit.SlowTest;
+
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -49,6 +41,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Tests each use of Ratis's internals against real Ratis servers. Their election timeout is one
@@ -95,6 +99,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void groupFiles_writtenByAplomb_areReadByRatis() throws IOException {
         Node node = start(peers.getFirst());
         assertThat(node.division().getInfo().getCurrentTerm()).isEqualTo(TERM);
@@ -108,6 +113,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void entry_afterAnEarlyElection_passesTheGateAndIsFoundOnDisk() throws Exception {
         Node leader = start(peers.getFirst());
         Node follower = start(peers.getLast());
@@ -141,6 +147,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void promotion_ofAListenerWhoseTimerExpires_doesNotDeadlock() throws Exception {
         RaftPeer self =
                 RaftPeer.newBuilder(peer("c")).setStartupRole(RaftPeerRole.LISTENER).build();
@@ -172,6 +179,7 @@ class RatisInternalsTest {
 
     /** The only voter has logged the promotion of the listener, and has then stepped down. */
     @Test
+    @SlowTest
     void promotion_thatTheListenerHasNotReceived_isCompletedAfterAnElection() throws Exception {
         RaftPeer self =
                 RaftPeer.newBuilder(peers.getLast()).setStartupRole(RaftPeerRole.LISTENER).build();
@@ -193,6 +201,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void cacheEviction_whenStopped_leavesNoThreadThatTheClosingLogWouldAwait() throws Exception {
         RaftServer.Division division = start(peers.getFirst()).division();
         String name = division.getMemberId() + "-cacheEviction";
@@ -208,6 +217,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void entries_forAnotherMemberAtTheSameAddress_areRefused_althoughRatisAcceptsThem()
             throws Exception {
         RaftServer former = start(peers.getLast()).server();
@@ -221,6 +231,7 @@ class RatisInternalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @SlowTest
     void configuration_thatReplacesAnEntry_isAdoptedOnlyThroughTheGate(boolean gate)
             throws Exception {
         Node follower = start(peers.getLast());
@@ -308,6 +319,8 @@ class RatisInternalsTest {
         RaftServerConfigKeys.setStorageDir(to, List.of(directory.toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(to, electionTimeout);
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, electionTimeout.multiply(2));
+        // An early election is not repeated, so its requests must not time out on a busy computer.
+        RaftServerConfigKeys.Rpc.setRequestTimeout(to, TimeDuration.ONE_MINUTE);
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(to, false);
         GrpcConfigKeys.setUseEpoll(to, false);
