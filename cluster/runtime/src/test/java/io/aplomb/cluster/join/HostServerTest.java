@@ -158,6 +158,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void otherMachineAtTheSameAddress_isRefused() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -173,6 +174,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void machineInTheMiddle_gainsNothing() throws Exception {
         JoinTokens tokens = tokens("two", Map.of());
         HostServer two = serve("two", tokens, HostServerTest::status);

@@ -67,6 +67,7 @@ class LinksTest {
     }
 
     @Test
+    @SlowTest
     void messages_comeWholeAndInOrder_bothWaysAtOnce() throws Exception {
         Node a = start("a", 2, LENIENT_SETTINGS);
         Node b = start("b", 2, LENIENT_SETTINGS);

@@ -40,9 +40,17 @@ class LiveNodeTest {
     }
 
     @Test
-    void cluster_ofThree_startsAResourceOnce_andStopsGracefully() throws Exception {
-        List<ClusterNode> nodes = cluster.started(3);
+    void cluster_ofOne_startsAResource_andStopsGracefully() throws Exception {
+        assertStartAndStop(cluster.started(1));
+    }
 
+    @Test
+    @SlowTest
+    void cluster_ofThree_startsAResourceOnce_andStopsGracefully() throws Exception {
+        assertStartAndStop(cluster.started(3));
+    }
+
+    private void assertStartAndStop(List<ClusterNode> nodes) throws Exception {
         addSleeper(nodes.getFirst());
 
         for (ClusterNode node : nodes) {

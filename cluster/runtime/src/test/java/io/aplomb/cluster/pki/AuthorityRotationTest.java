@@ -4,6 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.pki.AuthorityRotation.Step;
+import io.aplomb.testkit.SlowTest;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -12,11 +20,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that two members trust each other after every step, however a rotation is interrupted. */
 class AuthorityRotationTest {
@@ -37,6 +40,7 @@ class AuthorityRotationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    @SlowTest
     void rotation_interruptedAndRepeated_locksOutOnlyTheOldAuthority(int done) throws Exception {
         ClusterAuthority old = ClusterAuthority.load(one).orElseThrow();
         perform(successor(one), 0, done);
@@ -53,6 +57,7 @@ class AuthorityRotationTest {
     /** The new member takes the place of the first one, while the second one stays. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    @SlowTest
     void member_admittedAfterAnInterruption_isTrusted_andTakesPartInTheNextRotation(
             int done, @TempDir Path admitted) throws Exception {
         perform(successor(one), 0, done);
@@ -73,6 +78,7 @@ class AuthorityRotationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
+    @SlowTest
     void olderRotation_thatContinuesAfterANewerOne_isRefused(int done) throws Exception {
         ClusterAuthority older = successor(one);
         perform(older, 0, done);
