@@ -2,9 +2,6 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.secret.SecretSource;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Registry of a node's resource agents, indexed by name. Thread-safe. */
 public final class Agents implements Closeable {

@@ -10,13 +10,6 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,6 +22,11 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb:Tomcat} with the real Tomcat that the build of examples/progres unpacks. */
 @Timeout(300)

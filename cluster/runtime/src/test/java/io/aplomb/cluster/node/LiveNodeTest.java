@@ -2,7 +2,6 @@ package io.aplomb.cluster.node;
 
 import static io.aplomb.cluster.node.NodeCluster.element;
 import static io.aplomb.cluster.node.NodeCluster.pair;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.route.Route;
@@ -11,18 +10,16 @@ import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how real nodes start, stop and keep their resources. */
 class LiveNodeTest {

@@ -15,7 +15,6 @@ import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.RecentLines;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

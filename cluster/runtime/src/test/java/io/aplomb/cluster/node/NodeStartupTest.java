@@ -12,12 +12,6 @@ import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.store.Store;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,6 +23,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what real nodes check at their start, and the settings that they apply. */
 @SlowTest

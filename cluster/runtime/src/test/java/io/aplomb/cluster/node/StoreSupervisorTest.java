@@ -17,11 +17,6 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +34,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests supervised stores with TLS on loopback addresses, without the rest of their nodes. */
 class StoreSupervisorTest {

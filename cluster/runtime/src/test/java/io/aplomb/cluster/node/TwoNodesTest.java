@@ -2,7 +2,6 @@ package io.aplomb.cluster.node;
 
 import static io.aplomb.cluster.node.NodeCluster.element;
 import static io.aplomb.cluster.node.NodeCluster.pair;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.controller.Membership;
@@ -10,12 +9,6 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +16,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how one of two real nodes continues alone, and how the other returns. */
 @SlowTest

@@ -3,27 +3,23 @@ package io.aplomb.cluster.notify;
 import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
 import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.FakeSmtpServer;
 import io.aplomb.testkit.SlowTest;
-
 import jakarta.mail.internet.MimeUtility;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests email alerts against an SMTP server. */
 @Timeout(120)

@@ -3,7 +3,6 @@ package io.aplomb.cluster.notify;
 import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
 import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.linux.ProcessTable;
@@ -11,16 +10,14 @@ import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
-
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests alerts with real scripts. */
 @Timeout(120)

@@ -3,11 +3,18 @@ package io.aplomb.cluster.notify;
 import static io.aplomb.cluster.notify.AlertClusterFixture.alert;
 import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.SlowTest;
-
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,16 +39,6 @@ import org.snmp4j.smi.OID;
 import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
-
-import java.io.IOException;
-import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** Tests SNMP alerts against a trap receiver. */
 @Timeout(120)

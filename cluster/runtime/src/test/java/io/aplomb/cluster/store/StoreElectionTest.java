@@ -2,19 +2,16 @@ package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 @SlowTest

@@ -5,11 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.LinearizabilityChecker;
 import io.aplomb.testkit.LinearizabilityChecker.Operation;
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +14,9 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Clients on all nodes read, write and compare-and-set while leaders are killed and partitioned.

@@ -2,21 +2,18 @@ package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that the shipped timers tolerate bad links, and that failover does not wait for them. */
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")

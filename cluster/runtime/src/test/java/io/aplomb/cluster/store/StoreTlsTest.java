@@ -1,7 +1,6 @@
 package io.aplomb.cluster.store;
 
 import static io.aplomb.cluster.store.StoreCluster.get;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.pki.ClusterAuthority;
@@ -10,11 +9,6 @@ import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SlowTest;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -27,6 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
 class StoreTlsTest {

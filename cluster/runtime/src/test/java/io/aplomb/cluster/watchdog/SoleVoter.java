@@ -3,7 +3,6 @@ package io.aplomb.cluster.watchdog;
 import io.aplomb.cluster.lease.LeaseConfiguration;
 import io.aplomb.cluster.lease.LeaseExpiryPolicy;
 import io.aplomb.cluster.lease.LeaseTiming;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

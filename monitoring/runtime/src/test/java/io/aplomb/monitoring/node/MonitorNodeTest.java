@@ -19,11 +19,6 @@ import io.aplomb.monitoring.model.ServiceName;
 import io.aplomb.monitoring.model.TimePeriod;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
-
-import org.apache.commons.codec.digest.Crypt;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -38,6 +33,9 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.commons.codec.digest.Crypt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the checks, events and stored state of a running monitoring node. */
 final class MonitorNodeTest {

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.databases.model.Engine;
 import io.aplomb.testkit.Ports;
-
-import org.junit.jupiter.api.Test;
-
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
 
 class PrimaryProbeTest {
     @Test

@@ -1,12 +1,10 @@
 package io.aplomb.vip.virtualserver;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.sun.net.httpserver.HttpServer;
-
 import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
@@ -20,11 +18,6 @@ import io.aplomb.vip.model.Checker.Timing;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.node.ScriptRunner;
 import io.aplomb.vip.virtualserver.RealServerCheck.Result;
-
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -37,6 +30,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests of each check type against a healthy and an unhealthy server. */
 @Timeout(120)

@@ -1,23 +1,20 @@
 package io.aplomb.balancer.observability.log;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.model.LogForward;
 import io.aplomb.balancer.transport.BindFailure;
 import io.aplomb.testkit.Ports;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests receiving syslog over UDP and forwarding it. */
 @Timeout(60)
