@@ -30,6 +30,7 @@ import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -141,7 +142,7 @@ class HealthChecksTest {
 
     @Test
     void server_atAnAbstractUnixAddress_isCheckedThere() throws Exception {
-        String name = "aplomb-check-" + ProcessHandle.current().pid();
+        String name = "aplomb-check-" + UUID.randomUUID();
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
         try {
             int descriptor = AbstractSockets.listen(name, 1);

@@ -9,6 +9,7 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,6 +124,7 @@ class AdoptionTest {
     }
 
     @Test
+    @SlowTest
     void killedDaemon_leavesItsServices_andTheirExitIsNoticed() throws Exception {
         first.close();
         Process daemon =

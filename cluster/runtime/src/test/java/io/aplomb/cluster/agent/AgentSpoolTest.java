@@ -71,10 +71,9 @@ class AgentSpoolTest {
     @Test
     void arguments_arriveUnchanged() throws Exception {
         String odd = "a  b\nç*$HOME'\\n\"";
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        paths.tools().resolve("attrd_updater").toString(), "-n", "odd", "-U", odd);
-        assertThat(builder.start().waitFor()).isZero();
+        // The JDK would encode an argument in the character set of the locale.
+        Path file = Files.writeString(home.resolve("argument"), odd);
+        assertThat(sh("attrd_updater -n odd -U \"$(cat '" + file + "')\"").rc()).isZero();
         assertThat(cluster.attributes).containsEntry("alpha/TRANSIENT/odd", odd);
     }
 

@@ -9,6 +9,7 @@ import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -87,6 +88,7 @@ class TomcatAgentTest {
     }
 
     @Test
+    @SlowTest
     void instancesOfOneHome_serveSideBySide_andTheDeathOfOneIsNoticedAtOnce() throws Exception {
         Path application = application();
         Map<String, String> one = instance("one", application);
@@ -119,6 +121,7 @@ class TomcatAgentTest {
     }
 
     @Test
+    @SlowTest
     void base_isCreatedOnce_andOperatorChangesAreKept() throws Exception {
         Map<String, String> one = instance("one", application());
         Path base = home.resolve("base");

@@ -14,6 +14,7 @@ import io.aplomb.host.logging.LogLine;
 import io.aplomb.host.logging.RecentLines;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException.Code;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -121,6 +122,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void provisionedToken_servesManyMachines() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -132,6 +134,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void wrongTokens_triggerARateLimit_thatAlsoBlocksTheRightToken() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -152,6 +155,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void otherMachineAtTheSameAddress_isRefused() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -167,6 +171,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void machineInTheMiddle_gainsNothing() throws Exception {
         JoinTokens tokens = tokens("two", Map.of());
         HostServer two = serve("two", tokens, HostServerTest::status);
@@ -287,6 +292,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void garbageAndIdleConnections_doNotBlockOtherClients() throws Exception {
         JoinTokens tokens = tokens("two", Map.of("APLOMB_TOKEN", "a word"));
         HostServer two = serve("two", tokens, HostServerTest::status);

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cluster.pki.ClusterAuthority;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,6 +64,7 @@ class LinksTest {
     }
 
     @Test
+    @SlowTest
     void messages_comeWholeAndInOrder_bothWaysAtOnce() throws Exception {
         Node a = start("a", 2, LENIENT_SETTINGS);
         Node b = start("b", 2, LENIENT_SETTINGS);
@@ -187,6 +190,7 @@ class LinksTest {
     }
 
     @Test
+    @SlowTest
     void garbageAndIdleConnections_areBoundedAndHarmless() throws Exception {
         Node a = start("a", 1, LENIENT_SETTINGS);
         Node b = start("b", 1, LENIENT_SETTINGS);
@@ -335,13 +339,17 @@ class LinksTest {
         return node;
     }
 
-    /** Returns one address per network, each with an ephemeral port. */
+    /**
+     * Returns one address per network, each with a port that nothing else takes after the node has
+     * closed it.
+     */
     private static List<InetSocketAddress> loopback(int networks) throws IOException {
         List<InetSocketAddress> addresses = new ArrayList<>();
         for (int network = 1; network <= networks; network++) {
             addresses.add(
                     new InetSocketAddress(
-                            InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) network}), 0));
+                            InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) network}),
+                            Ports.free()));
         }
         return addresses;
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.FakeSmtpServer;
+import io.aplomb.testkit.SlowTest;
 import jakarta.mail.internet.MimeUtility;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Tests email alerts against an SMTP server. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
+@SlowTest
 class MailAlertsTest {
     @TempDir Path directory;
 

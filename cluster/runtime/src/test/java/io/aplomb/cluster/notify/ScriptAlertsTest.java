@@ -5,8 +5,10 @@ import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,6 +103,7 @@ class ScriptAlertsTest {
     }
 
     @Test
+    @SlowTest
     void script_thatTimesOut_isKilledWithItsDescendants_andTheNextEventIsDelivered()
             throws Exception {
         Path script =
@@ -118,8 +121,11 @@ class ScriptAlertsTest {
         }
 
         assertThat(output()).content().isEqualTo("member\nlost\n");
-        long pid = Long.parseLong(Files.readString(Path.of(output() + ".pid")).strip());
-        ProcessHandle.of(pid).ifPresent(sleep -> sleep.onExit().join());
+        int pid = Integer.parseInt(Files.readString(Path.of(output() + ".pid")).strip());
+        Polling.await(
+                "the child exits",
+                () -> ProcessTable.running(pid).isEmpty(),
+                () -> "process " + pid);
     }
 
     @Test
@@ -151,6 +157,7 @@ class ScriptAlertsTest {
     }
 
     @Test
+    @SlowTest
     void script_groupedByCause_runsOncePerIncident() throws Exception {
         Path script =
                 script(

@@ -5,6 +5,7 @@ import static io.aplomb.cluster.notify.AlertClusterFixture.pairs;
 import static io.aplomb.cluster.notify.AlertClusterFixture.recipient;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -190,6 +191,7 @@ class TrapAlertsTest {
     }
 
     @Test
+    @SlowTest
     void version3_isAuthenticatedAndEncrypted() throws Exception {
         Path password = Files.writeString(directory.resolve("auth"), "authenticate\n");
         Path key = Files.writeString(directory.resolve("priv"), "keepitsecret\n");
@@ -220,6 +222,7 @@ class TrapAlertsTest {
     }
 
     @Test
+    @SlowTest
     void invalidRecipient_doesNotBlockLaterAlerts() throws Exception {
         try (AlertClusterFixture cluster =
                 new AlertClusterFixture(alert("aplomb:snmp", recipient("r", "127.0.0.1:none")))) {

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -142,6 +143,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void receiver_withAPrivateCa_isTrustedThroughTheCaFile() throws Exception {
         try (Receiver receiver = new Receiver(secureServer(), 0, 0);
                 AlertClusterFixture cluster =
@@ -203,6 +205,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void secrets_inTheAddressAndInAHeader_areExpanded() throws Exception {
         try (Receiver receiver = new Receiver(0, 0);
                 AlertClusterFixture cluster =
@@ -222,6 +225,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void serverError_isRetried_withTheSameDeliveryId() throws Exception {
         try (Receiver receiver = new Receiver(2, 503);
                 AlertClusterFixture cluster =
@@ -238,6 +242,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void receiver_thatRefuses_isNotTriedAgain() throws Exception {
         try (Receiver receiver = new Receiver(1, 403);
                 AlertClusterFixture cluster =
@@ -252,6 +257,7 @@ class WebhookAlertsTest {
     }
 
     @Test
+    @SlowTest
     void invalidUrl_doesNotBlockLaterAlerts() throws Exception {
         try (AlertClusterFixture cluster =
                 new AlertClusterFixture(alert("aplomb:webhook", recipient("r", "no url at all")))) {

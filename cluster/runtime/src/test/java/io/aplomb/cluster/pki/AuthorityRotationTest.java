@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.cluster.pki.AuthorityRotation.Step;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -37,6 +38,7 @@ class AuthorityRotationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    @SlowTest
     void rotation_interruptedAndRepeated_locksOutOnlyTheOldAuthority(int done) throws Exception {
         ClusterAuthority old = ClusterAuthority.load(one).orElseThrow();
         perform(successor(one), 0, done);
@@ -53,6 +55,7 @@ class AuthorityRotationTest {
     /** The new member takes the place of the first one, while the second one stays. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    @SlowTest
     void member_admittedAfterAnInterruption_isTrusted_andTakesPartInTheNextRotation(
             int done, @TempDir Path admitted) throws Exception {
         perform(successor(one), 0, done);
@@ -73,6 +76,7 @@ class AuthorityRotationTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
+    @SlowTest
     void olderRotation_thatContinuesAfterANewerOne_isRefused(int done) throws Exception {
         ClusterAuthority older = successor(one);
         perform(older, 0, done);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.cluster.store.ratis.GroupFiles;
 import io.aplomb.cluster.store.ratis.SegmentFile;
 import io.aplomb.host.file.FileTrees;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void tornLastWrite_isRemovedWithoutDataLoss(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();
@@ -78,6 +80,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void damageInTheMiddle_preventsTheStartWithARemedy(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode node = cluster.others(cluster.leader()).getFirst();
@@ -98,6 +101,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void missingData_isNotTreatedAsANewNode(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
@@ -116,6 +120,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void emptyVote_preventsTheStartWithARemedy(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();
@@ -128,6 +133,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void membership_thatRatisHasFailedToWrite_isWrittenBeforeASnapshot(@TempDir Path root)
             throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
@@ -152,6 +158,7 @@ class StoreDiskTest {
     }
 
     @Test
+    @SlowTest
     void directoryOfAnotherNode_isRefused(@TempDir Path root) throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 1)) {
             StoreNode node = cluster.leader();

@@ -4,6 +4,7 @@ import static io.aplomb.cluster.store.StoreCluster.failure;
 import static io.aplomb.cluster.store.StoreCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("the stores of all tests have the same IDs, which Ratis registers for the whole JVM")
+@SlowTest
 class StoreElectionTest {
     @Test
     void leaderKilled_survivorsKeepAllAcknowledgedCommands(@TempDir Path root) throws Exception {
@@ -46,7 +48,7 @@ class StoreElectionTest {
     @Test
     void follower_thatLostPowerDuringAHandshake_receivesEntriesAgain(@TempDir Path root)
             throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode follower = cluster.others(leader).getFirst();
             Relay relay = cluster.relay(leader, follower);
@@ -92,7 +94,7 @@ class StoreElectionTest {
 
     @Test
     void transfer_toAnother_makesItLead(@TempDir Path root) throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode successor = cluster.others(leader).getFirst();
             StoreNode third = cluster.others(leader).getLast();

@@ -5,6 +5,8 @@ import static io.aplomb.cluster.store.StoreCluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
+import io.aplomb.testkit.SystemTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +31,7 @@ class StoreTimingsTest {
     @TempDir Path root;
 
     @Test
+    @SlowTest
     void silentLeader_isReplacedWithoutTimers_evenIfTheFirstCandidateIsBehind() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -51,6 +54,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void silentLeader_isReplacedWithoutTimers_evenIfOnlyTheWitnessIsUpToDate() throws Exception {
         try (StoreCluster cluster = new StoreCluster(root, null, WITHOUT_TIMERS)) {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
@@ -75,6 +79,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void leaderThatResigns_isReplacedByTheServerThatItCouldNotReach() throws Exception {
         try (StoreCluster cluster = new StoreCluster(root, null, StoreCluster.STEADY)) {
             StoreNode one = cluster.add("n1", "a", Member.ORDINARY);
@@ -97,6 +102,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void suspicionByAMinority_leavesTheLeaderInPlace() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -120,22 +126,27 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void leaderWithoutAMajority_stepsDown_evenWhileItIsWrittenTo() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             get(leader.submit("a=1"));
 
             cluster.partition(List.of(leader));
-            for (int i = 0; i < 100 && leader.leads(); i++) {
-                assertThat(failure(leader.store().submit(COMMAND, Duration.ofMillis(100))))
-                        .isPresent();
-            }
-
-            assertThat(leader.leads()).isFalse();
+            Polling.await(
+                    "the leader steps down",
+                    0,
+                    () -> {
+                        assertThat(failure(leader.store().submit(COMMAND, Duration.ofMillis(100))))
+                                .isPresent();
+                        return !leader.leads();
+                    },
+                    cluster::state);
         }
     }
 
     @Test
+    @SlowTest
     void leaderOfTwo_stepsDownWithoutTimers_whenTheOtherIsReportedDead() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 2, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -150,6 +161,7 @@ class StoreTimingsTest {
     }
 
     @Test
+    @SlowTest
     void followerThatIsSlowerThanTheMajority_appliesWithoutARegularHeartbeat() throws Exception {
         try (StoreCluster cluster = StoreCluster.of(root, 3, WITHOUT_TIMERS)) {
             StoreNode leader = cluster.leader();
@@ -169,8 +181,9 @@ class StoreTimingsTest {
      * it, and needs the timers. These alone would never replace a leader that works.
      */
     @Test
+    @SlowTest
     void leaderThatHandsOver_hasASuccessorBeforeItCloses() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             get(leader.submit("a=1"));
 
@@ -187,9 +200,11 @@ class StoreTimingsTest {
         }
     }
 
+    /** A system test, because a busy computer adds to the delays that the timers must outlast. */
     @Test
+    @SystemTest
     void slowAndLossyLinks_keepTheLeaderAndCommit() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode leader = cluster.leader();
             StoreNode follower = cluster.others(leader).getFirst();
             get(follower.submit("warm=1"));
@@ -205,9 +220,11 @@ class StoreTimingsTest {
         }
     }
 
+    /** A system test, because it asserts a limit on real time. */
     @Test
+    @SystemTest
     void blackoutOfTwoSeconds_isFollowedByACommitWithinTheDeadline() throws Exception {
-        try (StoreCluster cluster = StoreCluster.of(root, 3, StoreCluster.STEADY)) {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
             StoreNode follower = cluster.others(cluster.leader()).getFirst();
             get(follower.submit("warm=1"));
 

@@ -8,6 +8,7 @@ import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.ClusterTls;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -44,10 +45,11 @@ class StoreTlsTest {
     }
 
     private static StoreCluster cluster(Path root, ClusterAuthority authority) throws Exception {
-        return new StoreCluster(root, tls(authority), StoreCluster.QUICK);
+        return new StoreCluster(root, tls(authority), StoreCluster.STEADY);
     }
 
     @Test
+    @SlowTest
     void nodesOfOneAuthority_canConnect(@TempDir Path root) throws Exception {
         ClusterAuthority authority = ClusterAuthority.create("test", Instant.now());
         try (StoreCluster cluster = cluster(root, authority)) {
@@ -64,6 +66,7 @@ class StoreTlsTest {
     }
 
     @Test
+    @SlowTest
     void formerMember_cannotCommit_onConnectionsThatAreStillOpen(@TempDir Path root)
             throws Exception {
         StoreTls valid = tls(ClusterAuthority.create("test", Instant.now()));

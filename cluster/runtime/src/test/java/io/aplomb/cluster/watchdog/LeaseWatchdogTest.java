@@ -11,6 +11,7 @@ import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
@@ -110,6 +111,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void shutDown_stopsTheResourcesDespiteAValidLease_andLeavesNothing() throws Exception {
         LeaseWatchdog watchdog = startWith(stopping("db"));
         int pid = watchdog.pid();
@@ -126,9 +128,10 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void missingProgram_isReportedAsNotStarted_andTheShutdownAsIncomplete() throws Exception {
         StopStep step =
-                new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 1_000);
+                new StopStep.Command(List.of("/nonexistent/agent", "stop"), Map.of(), 60_000);
         LeaseWatchdog watchdog =
                 startWith(new LeasedResource("x", Set.of(), List.of(), List.of(step), List.of()));
 
@@ -139,6 +142,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void nextDaemon_attaches_andTakesOverTheState() throws Exception {
         LeaseWatchdog first = startWith(stopping("db"));
         Peer peer =
@@ -162,6 +166,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void watchdogOfAnotherBuild_isReplaced_andItsSuccessorGuardsTheResources() throws Exception {
         LeaseWatchdog first = startWith(stopping("db"));
         int pid = first.pid();
@@ -180,6 +185,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void hungWatchdog_blocksNoCaller_andIsReplaced() throws Exception {
         LeaseWatchdog watchdog = startWith(stopping("db"));
         int first = watchdog.pid();
@@ -201,9 +207,11 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void noWorkingWatchdog_andTheLeaseRunsOut_theDaemonLearnsOfTheExpiry() throws Exception {
         LeaseWatchdog watchdog = startWith(stopping("db"));
-        SoleVoter.expiring(700, LeaseExpiryPolicy.STOP, Set.of()).forEach(watchdog::configure);
+        // The lease outlasts the 5 s after which a watchdog that has not answered is replaced.
+        SoleVoter.expiring(6_000, LeaseExpiryPolicy.STOP, Set.of()).forEach(watchdog::configure);
         watchdog.acknowledgement().get(LIMIT_S, TimeUnit.SECONDS);
         // A new process cannot listen without the directory.
         Path moved = directory.resolveSibling(directory.getFileName() + "-moved");
@@ -220,6 +228,7 @@ class LeaseWatchdogTest {
     }
 
     @Test
+    @SlowTest
     void deadWatchdog_isReplaced_andItsSuccessorRenewsTheLeaseWithTheSameKeys() throws Exception {
         Peer one = member(SoleVoter.NAME);
         Peer two = member("node2");

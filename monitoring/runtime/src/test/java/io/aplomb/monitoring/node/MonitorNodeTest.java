@@ -160,7 +160,7 @@ final class MonitorNodeTest {
                 directory.resolve("auth.cf"),
                 "trap section\n127.0.0.1 shop " + Crypt.crypt("secret", "$6$salt") + "\n");
         try (DatagramSocket client = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            int port = freePort();
+            int port = Ports.free();
             try (MonitorFiles files = MonitorFiles.open(directory.resolve("kept"));
                     MonitorNode node = start(config(Optional.empty(), port), files)) {
                 send(client, port, "wrong", 0);
@@ -168,12 +168,6 @@ final class MonitorNodeTest {
                 assertThat(event()).isEqualTo("SERVICE_DOWN web:shop out of milk");
                 assertThat(node.views().getFirst().failures()).isEqualTo(1);
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.testkit.Ports;
 import io.aplomb.vip.model.Checker;
 import io.aplomb.vip.model.Checker.HttpVersion;
 import io.aplomb.vip.model.Checker.Page;
@@ -45,9 +46,8 @@ class ChecksTest {
 
     @Test
     void tcp_connectsOrReportsReason() throws Exception {
-        int port;
-        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            port = server.getLocalPort();
+        int port = Ports.free();
+        try (ServerSocket _ = new ServerSocket(port, 5, InetAddress.getLoopbackAddress())) {
             assertThat(new TcpCheck(tcp(port)).run().success()).isTrue();
         }
         assertThatThrownBy(() -> new TcpCheck(tcp(port)).run())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.balancer.model.LogForward;
 import io.aplomb.balancer.transport.BindFailure;
+import io.aplomb.testkit.Ports;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -27,7 +28,7 @@ final class LogIntakeTest {
                 LogDispatcher logs =
                         new LogDispatcher(new LogIdentity(null, "aplomb", 1, ZoneOffset.UTC));
                 LogIntake intake = new LogIntake(logs, () -> 0)) {
-            int port = freePort(here);
+            int port = Ports.free();
             for (String format : List.of("raw", "short")) {
                 List<LogForward> sections = sections(port, receiver.getLocalPort(), format);
                 intake.prepare(sections);
@@ -40,12 +41,6 @@ final class LogIntakeTest {
                 assertThat(new String(got.getData(), 0, got.getLength(), US_ASCII))
                         .isEqualTo(format.equals("raw") ? "hello\n" : "<5>hello\n");
             }
-        }
-    }
-
-    private static int freePort(InetAddress here) throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, here)) {
-            return socket.getLocalPort();
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,6 +96,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void groupFiles_writtenByAplomb_areReadByRatis() throws IOException {
         Node node = start(peers.getFirst());
         assertThat(node.division().getInfo().getCurrentTerm()).isEqualTo(TERM);
@@ -108,6 +110,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void entry_afterAnEarlyElection_passesTheGateAndIsFoundOnDisk() throws Exception {
         Node leader = start(peers.getFirst());
         Node follower = start(peers.getLast());
@@ -141,6 +144,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void promotion_ofAListenerWhoseTimerExpires_doesNotDeadlock() throws Exception {
         RaftPeer self =
                 RaftPeer.newBuilder(peer("c")).setStartupRole(RaftPeerRole.LISTENER).build();
@@ -172,6 +176,7 @@ class RatisInternalsTest {
 
     /** The only voter has logged the promotion of the listener, and has then stepped down. */
     @Test
+    @SlowTest
     void promotion_thatTheListenerHasNotReceived_isCompletedAfterAnElection() throws Exception {
         RaftPeer self =
                 RaftPeer.newBuilder(peers.getLast()).setStartupRole(RaftPeerRole.LISTENER).build();
@@ -193,6 +198,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void cacheEviction_whenStopped_leavesNoThreadThatTheClosingLogWouldAwait() throws Exception {
         RaftServer.Division division = start(peers.getFirst()).division();
         String name = division.getMemberId() + "-cacheEviction";
@@ -208,6 +214,7 @@ class RatisInternalsTest {
     }
 
     @Test
+    @SlowTest
     void entries_forAnotherMemberAtTheSameAddress_areRefused_althoughRatisAcceptsThem()
             throws Exception {
         RaftServer former = start(peers.getLast()).server();
@@ -221,6 +228,7 @@ class RatisInternalsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @SlowTest
     void configuration_thatReplacesAnEntry_isAdoptedOnlyThroughTheGate(boolean gate)
             throws Exception {
         Node follower = start(peers.getLast());
@@ -308,6 +316,8 @@ class RatisInternalsTest {
         RaftServerConfigKeys.setStorageDir(to, List.of(directory.toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(to, electionTimeout);
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, electionTimeout.multiply(2));
+        // An early election is not repeated, so its requests must not time out on a busy computer.
+        RaftServerConfigKeys.Rpc.setRequestTimeout(to, TimeDuration.ONE_MINUTE);
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(to, false);
         GrpcConfigKeys.setUseEpoll(to, false);
