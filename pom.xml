@@ -68,6 +68,10 @@
         <!-- Whether test classes run at the same time, and how many for each processor. Many tests mostly wait. -->
         <test.classes.mode>concurrent</test.classes.mode>
         <test.threads.factor>2</test.threads.factor>
+        <!-- The number of JVMs for a module whose classes mostly wait, but cannot share a JVM at the same time. -->
+        <test.forks.waiting>1</test.forks.waiting>
+        <!-- Jazzer's agent slows down all tests in its JVM. Ordinary tests replay the inputs that it has found. -->
+        <excludedGroups>jazzer</excludedGroups>
         <!-- Most test JVMs end before the optimizing compiler pays off. Modules with long simulations override this. -->
         <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</test.jvm.options>
         <!-- The options of those modules. With its usual inlining, that compiler takes about as much processor time as it saves. -->
@@ -597,7 +601,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
                         <aplomb.full>${aplomb.full}</aplomb.full>
@@ -824,6 +828,20 @@
             <id>full</id>
             <properties>
                 <aplomb.full>true</aplomb.full>
+                <test.forks.waiting>3</test.forks.waiting>
+            </properties>
+        </profile>
+        <profile>
+            <id>fuzz</id>
+            <activation>
+                <property>
+                    <name>env.JAZZER_FUZZ</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
+                <!-- Jazzer ends a search by itself. -->
+                <test.timeout>24h</test.timeout>
             </properties>
         </profile>
         <profile>

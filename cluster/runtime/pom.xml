@@ -17,6 +17,7 @@
         <test.jvm.options>${test.jvm.optimized}</test.jvm.options>
         <!-- All stores in a JVM share the threads of gRPC, and each node starts a second JVM as its watchdog. -->
         <test.classes.mode>same_thread</test.classes.mode>
+        <forkCount>${test.forks.waiting}</forkCount>
     </properties>
 
     <dependencies>

@@ -11,7 +11,6 @@ import io.aplomb.console.api.ConfigurationOperations.ApplyRequest;
 import io.aplomb.console.http.HttpStatusException;
 import io.aplomb.console.http.Request;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +41,6 @@ class RequestFuzzTest {
         FuzzInputs.replay(getClass(), "request", this::request);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void request(byte[] input) throws HttpStatusException {
         String[] lines = new String(input, StandardCharsets.ISO_8859_1).split("\n", 6);

@@ -2,7 +2,6 @@ package io.aplomb.http;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ class HttpHeadFuzzTest {
         FuzzInputs.replay(getClass(), "head", this::head);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void head(byte[] input) {
         if (input.length < 2) {

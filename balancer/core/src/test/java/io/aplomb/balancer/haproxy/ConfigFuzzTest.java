@@ -13,7 +13,6 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,7 +31,6 @@ class ConfigFuzzTest {
         FuzzInputs.replay(getClass(), "read", this::read);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void read(byte[] input) {
         String text = new String(input, StandardCharsets.ISO_8859_1);

@@ -11,7 +11,6 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -47,7 +46,6 @@ class NginxFuzzTest {
         FuzzInputs.replay(getClass(), "load", this::load);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void load(byte[] input) {
         ConfigSource source =

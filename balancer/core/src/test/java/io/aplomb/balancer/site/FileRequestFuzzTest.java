@@ -8,7 +8,6 @@ import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.expr.value.ByteStrings;
 import io.aplomb.balancer.model.DocumentRoot;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,6 @@ class FileRequestFuzzTest {
     }
 
     /** The location lacks the alias's final slash, a common mistake that exposes the parent. */
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void path(byte[] input) {
         String target = ByteStrings.text(input);
@@ -57,7 +55,6 @@ class FileRequestFuzzTest {
         FuzzInputs.replay(getClass(), "range", this::range);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void range(byte[] input) {
         List<ByteRange> ranges =

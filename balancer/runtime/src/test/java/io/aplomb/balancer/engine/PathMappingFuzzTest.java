@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.aplomb.testkit.FuzzInputs;
 import io.aplomb.testkit.Seeds;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -141,7 +140,6 @@ class PathMappingFuzzTest {
         FuzzInputs.replay(getClass(), "request", this::request);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void request(byte[] input) throws IOException {
         if (input.length == 0 || input.length > 200) {

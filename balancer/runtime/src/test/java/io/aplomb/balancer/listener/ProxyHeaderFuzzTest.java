@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
@@ -32,7 +31,6 @@ class ProxyHeaderFuzzTest {
         FuzzInputs.replay(getClass(), "header", this::header);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void header(byte[] input) {
         if (input.length < 2) {

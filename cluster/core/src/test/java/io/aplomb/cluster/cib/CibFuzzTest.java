@@ -7,7 +7,6 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -26,7 +25,6 @@ class CibFuzzTest {
         FuzzInputs.replay(getClass(), "read", this::read);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void read(byte[] input) {
         check(new String(input, StandardCharsets.UTF_8));

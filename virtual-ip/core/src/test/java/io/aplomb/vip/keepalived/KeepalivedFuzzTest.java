@@ -7,7 +7,6 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.testkit.FuzzInputs;
-import io.aplomb.testkit.WhenFuzzing;
 import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
 import io.aplomb.vip.keepalived.compile.LoadResult;
 import java.io.IOException;
@@ -39,7 +38,6 @@ class KeepalivedFuzzTest {
         FuzzInputs.replay(getClass(), "load", this::load);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void load(byte[] input) {
         LoadResult result =

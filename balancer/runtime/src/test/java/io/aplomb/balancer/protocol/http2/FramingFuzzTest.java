@@ -13,7 +13,6 @@ import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.testkit.FuzzInputs;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
-import io.aplomb.testkit.WhenFuzzing;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,7 +71,6 @@ class FramingFuzzTest {
         FuzzInputs.replay(getClass(), "frames", FramingFuzzTest::check);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "60s")
     void frames(byte[] input) throws Exception {
         try (var _ = BugDetectors.allowNetworkConnections()) {

@@ -12,7 +12,6 @@ import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.testkit.FuzzInputs;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
-import io.aplomb.testkit.WhenFuzzing;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.util.regex.Matcher;
@@ -62,7 +61,6 @@ class HostileServerFuzzTest {
         FuzzInputs.replay(getClass(), "frames", HostileServerFuzzTest::check);
     }
 
-    @WhenFuzzing
     @FuzzTest(maxDuration = "180s")
     void frames(byte[] input) throws Exception {
         try (var _ = BugDetectors.allowNetworkConnections()) {
