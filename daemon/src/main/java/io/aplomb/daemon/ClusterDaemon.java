@@ -32,6 +32,8 @@ import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -168,7 +170,7 @@ final class ClusterDaemon implements AutoCloseable {
             throw new IOException(
                     ("cannot listen on port %d for other machines: %s; if pcsd is using"
                                     + " it, stop pcsd")
-                            .formatted(settings.listen().getPort(), taken.getMessage()),
+                            .formatted(settings.listen().getPort(), SystemError.reason(taken)),
                     taken);
         }
     }

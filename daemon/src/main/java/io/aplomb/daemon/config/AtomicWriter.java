@@ -3,6 +3,8 @@ package io.aplomb.daemon.config;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -27,8 +29,7 @@ interface AtomicWriter {
                     Option.KEEP_OWNER);
         } catch (FileSystemException refused) {
             // The EBUSY of rename(2) does not suggest a remedy.
-            if (refused.getOtherFile() == null
-                    || !String.valueOf(refused.getReason()).contains("busy")) {
+            if (refused.getOtherFile() == null || !SystemError.EBUSY.matches(refused)) {
                 throw refused;
             }
             throw new FileSystemException(

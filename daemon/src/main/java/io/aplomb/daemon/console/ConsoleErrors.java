@@ -1,5 +1,7 @@
 package io.aplomb.daemon.console;
 
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -18,10 +20,10 @@ public final class ConsoleErrors {
     /** Explains a failure to bind the listening address. */
     static IOException of(BindException refused, InetSocketAddress address) {
         String location = ConsoleAddress.text(address);
-        String reason = String.valueOf(refused.getMessage());
+
         String message =
-                switch (reason) {
-                    case "Address already in use" ->
+                switch (SystemError.of(refused).orElse(null)) {
+                    case EADDRINUSE ->
                             ("%s is taken by another program (ss -ltnp shows which); choose"
                                             + " another address: aplomb console %s %s")
                                     .formatted(
@@ -31,11 +33,9 @@ public final class ConsoleErrors {
                                                     new InetSocketAddress(
                                                             address.getAddress(),
                                                             address.getPort() + 1)));
-                    case "Permission denied" ->
-                            location + ": only root may listen at ports below 1024";
-                    case "Cannot assign requested address" ->
-                            location + ": this machine does not have that address";
-                    default -> location + ": " + reason;
+                    case EACCES -> location + ": only root may listen at ports below 1024";
+                    case EADDRNOTAVAIL -> location + ": this machine does not have that address";
+                    case null, default -> location + ": " + SystemError.reason(refused);
                 };
         return new IOException(message, refused);
     }

@@ -12,6 +12,8 @@ import io.aplomb.cluster.join.JoinTokens;
 import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -244,14 +246,14 @@ public final class RemoteMachineClient {
             case ConnectException _ ->
                     CommandFailure.because(
                             "%s: no daemon is listening there: %s"
-                                    .formatted(host, failed.getMessage()),
+                                    .formatted(host, SystemError.reason(failed)),
                             "  start it there: systemctl start aplomb, or: aplomb daemon");
             case SocketTimeoutException _, NoRouteToHostException _ ->
                     CommandFailure.because(
-                            "%s: %s".formatted(host, failed.getMessage()),
+                            "%s: %s".formatted(host, SystemError.reason(failed)),
                             "  check that the machine runs, and that its firewall admits TCP port "
                                     + HostClient.PORT);
-            default -> CommandFailure.because("%s: %s".formatted(host, failed.getMessage()));
+            default -> CommandFailure.because("%s: %s".formatted(host, SystemError.reason(failed)));
         };
     }
 }

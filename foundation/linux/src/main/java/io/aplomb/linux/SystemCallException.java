@@ -1,6 +1,7 @@
 package io.aplomb.linux;
 
 import java.io.IOException;
+import java.util.Locale;
 
 /**
  * Failure of a system call, with the call's name and its errno.
@@ -79,72 +80,18 @@ public final class SystemCallException extends IOException {
         return name(errno);
     }
 
-    /**
-     * Returns a description in the style of strerror(3), such as {@code "Address already in use"}.
-     */
+    /** Returns the English description of strerror(3), such as {@code "Address already in use"}. */
     public String reason() {
-        String description = text(errno);
-        return Character.toUpperCase(description.charAt(0)) + description.substring(1);
+        return SystemError.of(errno).map(SystemError::text).orElse("Unknown error " + errno);
     }
 
     private static String name(int errno) {
-        return switch (errno) {
-            case EPERM -> "EPERM";
-            case ENOENT -> "ENOENT";
-            case ESRCH -> "ESRCH";
-            case EINTR -> "EINTR";
-            case 5 -> "EIO";
-            case 7 -> "E2BIG";
-            case 8 -> "ENOEXEC";
-            case EBADF -> "EBADF";
-            case 10 -> "ECHILD";
-            case EAGAIN -> "EAGAIN";
-            case 12 -> "ENOMEM";
-            case 13 -> "EACCES";
-            case 14 -> "EFAULT";
-            case 16 -> "EBUSY";
-            case EEXIST -> "EEXIST";
-            case ENODEV -> "ENODEV";
-            case 20 -> "ENOTDIR";
-            case 22 -> "EINVAL";
-            case 23 -> "ENFILE";
-            case 24 -> "EMFILE";
-            case 28 -> "ENOSPC";
-            case 30 -> "EROFS";
-            case 32 -> "EPIPE";
-            case 38 -> "ENOSYS";
-            case ENOTSOCK -> "ENOTSOCK";
-            case 92 -> "ENOPROTOOPT";
-            case 93 -> "EPROTONOSUPPORT";
-            case EOPNOTSUPP -> "EOPNOTSUPP";
-            case 98 -> "EADDRINUSE";
-            case EADDRNOTAVAIL -> "EADDRNOTAVAIL";
-            case 100 -> "ENETDOWN";
-            case 101 -> "ENETUNREACH";
-            case ENOBUFS -> "ENOBUFS";
-            case 111 -> "ECONNREFUSED";
-            default -> "errno " + errno;
-        };
+        return SystemError.of(errno).map(SystemError::name).orElse("errno " + errno);
     }
 
     private static String text(int errno) {
-        return switch (errno) {
-            case EPERM -> "operation not permitted";
-            case ENOENT -> "no such file or directory";
-            case ESRCH -> "no such process";
-            case EBADF -> "bad file descriptor";
-            case 11 -> "resource temporarily unavailable";
-            case 13 -> "permission denied";
-            case 22 -> "invalid argument";
-            case 24 -> "too many open files";
-            case 32 -> "the other end is closed";
-            case ENOTSOCK -> "not a socket";
-            case 98 -> "address already in use";
-            case 99 -> "cannot assign requested address";
-            case 100 -> "the interface is down";
-            case 101 -> "network unreachable";
-            case 111 -> "connection refused";
-            default -> "see errno(3)";
-        };
+        return SystemError.of(errno)
+                .map(error -> error.text().toLowerCase(Locale.ROOT))
+                .orElse("see errno(3)");
     }
 }

@@ -4,16 +4,17 @@ import io.aplomb.balancer.nginx.NginxFiles;
 import io.aplomb.balancer.tls.StartupFiles;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.linux.SystemError;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * File access on this machine, with relative paths resolved against the configured working
@@ -61,12 +62,8 @@ public record DiskFiles(Path directory) implements NginxFiles {
     public Content read(String path) {
         try {
             return new Content.Data(Bytes.of(StartupFiles.current(directory.resolve(path))));
-        } catch (NoSuchFileException e) {
-            return new Content.Unreadable("No such file or directory");
-        } catch (AccessDeniedException e) {
-            return new Content.Unreadable("Permission denied");
         } catch (IOException e) {
-            return new Content.Unreadable(String.valueOf(e.getMessage()));
+            return new Content.Unreadable(SystemError.reason(e));
         }
     }
 

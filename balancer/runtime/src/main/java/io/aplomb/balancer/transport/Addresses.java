@@ -5,13 +5,15 @@ import io.aplomb.base.net.IpAddress;
 import io.netty.channel.Channel;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.UnixChannel;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
-import org.jspecify.annotations.Nullable;
 
 /** Conversions between configuration, JDK and Netty addresses. */
 public final class Addresses {
@@ -72,15 +74,6 @@ public final class Addresses {
     static boolean isV6(SocketAddress address) {
         return address instanceof InetSocketAddress inet
                 && inet.getAddress() instanceof java.net.Inet6Address;
-    }
-
-    /**
-     * Returns the operating system's error text without Netty's prefix {@code bind(..) failed with
-     * error(-98): }.
-     */
-    public static String systemMessage(String message) {
-        int lead = message.lastIndexOf("): ");
-        return lead < 0 ? message : message.substring(lead + 3);
     }
 
     /** Formats the local address of a channel for display. */

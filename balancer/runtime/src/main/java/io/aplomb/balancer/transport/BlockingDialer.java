@@ -1,6 +1,7 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.linux.SystemError;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -10,13 +11,15 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Connector for blocking callers on virtual threads, for cases that JDK sockets do not support:
@@ -104,12 +107,9 @@ public final class BlockingDialer implements AutoCloseable {
         return stream;
     }
 
-    /**
-     * Extracts the reason from a Netty message such as {@code connect(..) failed with error(-111):
-     * Connection refused: path}.
-     */
+    /** Returns an exception with the reason alone, without the address that Netty appends. */
     private static IOException failure(Throwable cause) {
-        String message = Addresses.systemMessage(String.valueOf(cause.getMessage()));
+        String message = SystemError.reason(cause);
         int path = message.indexOf(": ");
         return new IOException(path < 0 ? message : message.substring(0, path), cause);
     }

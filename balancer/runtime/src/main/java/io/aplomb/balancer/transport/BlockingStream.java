@@ -1,6 +1,7 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.base.Check;
+import io.aplomb.linux.SystemError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -9,6 +10,9 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketAddress;
@@ -16,7 +20,6 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Connection from a {@code BlockingDialer}, used by one blocking thread. The event loop reads only
@@ -90,7 +93,7 @@ public final class BlockingStream implements AutoCloseable {
         if (cause == null) {
             return -1;
         }
-        throw new IOException(Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
+        throw new IOException(SystemError.reason(cause), cause);
     }
 
     private ReadEvent next(long timeoutMs) throws IOException {
@@ -126,8 +129,7 @@ public final class BlockingStream implements AutoCloseable {
         }
         if (!writing.isSuccess()) {
             Throwable cause = Connections.causeOf(writing);
-            throw new IOException(
-                    Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
+            throw new IOException(SystemError.reason(cause), cause);
         }
     }
 

@@ -6,6 +6,7 @@ import io.aplomb.balancer.netty.NativeSocket;
 import io.aplomb.linux.AbstractSockets;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.linux.SystemError;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -15,6 +16,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.Future;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -132,10 +134,9 @@ public final class Listeners {
     public static BindFailure failure(Bind bind, IOException refused) {
         String reason =
                 switch (refused) {
-                    case SystemCallException call -> call.reason();
                     case AccessDeniedException denied -> "permission denied: " + denied.getFile();
                     case NoSuchFileException missing -> "no such file: " + missing.getFile();
-                    default -> Addresses.systemMessage(String.valueOf(refused.getMessage()));
+                    default -> SystemError.reason(refused);
                 };
         return new BindFailure(bind.position(), bind.endpoint().text(), reason);
     }

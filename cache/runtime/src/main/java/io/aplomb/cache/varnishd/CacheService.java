@@ -22,6 +22,8 @@ import io.aplomb.cache.service.ConfiguredCaches;
 import io.aplomb.cache.store.Store;
 import io.aplomb.cache.vcl.Backend;
 import io.aplomb.host.time.SystemClock;
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -81,7 +83,7 @@ final class CacheService {
         } catch (ServerStartException e) {
             String reason = String.valueOf(e.getMessage());
             throw new CommandException(
-                    reason.contains("in use")
+                    reason.contains(SystemError.EADDRINUSE.text())
                             ? reason
                                     + "\nIf a load balancer has this port, give the cache another, or name the VCL file in a cache section of haproxy.cfg."
                             : reason,

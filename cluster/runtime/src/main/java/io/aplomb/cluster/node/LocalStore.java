@@ -15,6 +15,8 @@ import io.aplomb.cluster.store.StoreTimings;
 import io.aplomb.cluster.store.StoreTls;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.Disks;
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
@@ -155,7 +157,9 @@ final class LocalStore {
     private static String reason(IOException failed) {
         String reason =
                 failed instanceof FileSystemException file ? file.getReason() : failed.getMessage();
-        return reason == null ? failed.getClass().getSimpleName() : reason;
+        return SystemError.of(failed)
+                .map(SystemError::text)
+                .orElse(reason == null ? failed.getClass().getSimpleName() : reason);
     }
 
     /**

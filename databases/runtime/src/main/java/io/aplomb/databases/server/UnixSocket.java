@@ -2,7 +2,11 @@ package io.aplomb.databases.server;
 
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.PinnedFile;
+import io.aplomb.linux.SystemError;
 import io.aplomb.linux.UserDatabase;
+
+import jdk.net.ExtendedSocketOptions;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -22,7 +26,6 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import jdk.net.ExtendedSocketOptions;
 
 /**
  * The part of {@link Socket} that JDBC drivers use, on a Unix socket. The JDK has only channels for
@@ -59,7 +62,7 @@ final class UnixSocket extends Socket {
             }
         } catch (IOException failed) {
             close();
-            throw String.valueOf(failed.getMessage()).contains("temporarily unavailable")
+            throw SystemError.EAGAIN.matches(failed)
                     ? new SocketTimeoutException("the server accepts no connections")
                     : failed;
         }

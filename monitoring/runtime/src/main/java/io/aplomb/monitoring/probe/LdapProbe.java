@@ -1,11 +1,14 @@
 package io.aplomb.monitoring.probe;
 
+import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
+
 import java.io.IOException;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Set;
+
 import javax.naming.Context;
 import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
@@ -64,7 +67,7 @@ record LdapProbe(
             }
         } catch (NamingException failure) {
             Throwable cause = failure.getRootCause() == null ? failure : failure.getRootCause();
-            throw new UnexpectedResponseException(String.valueOf(cause.getMessage()));
+            throw new UnexpectedResponseException(SystemError.reason(cause));
         }
     }
 

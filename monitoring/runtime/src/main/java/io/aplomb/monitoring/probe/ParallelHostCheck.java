@@ -1,6 +1,8 @@
 package io.aplomb.monitoring.probe;
 
+import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.probe.Probe.Result;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,14 +70,11 @@ final class ParallelHostCheck {
     }
 
     static String reason(Throwable failure) {
-        String message = failure.getMessage();
+
         return switch (failure) {
             case java.net.UnknownHostException _ -> "unknown host";
             case java.net.SocketTimeoutException _ -> "timed out";
-            default ->
-                    message == null || message.isBlank()
-                            ? failure.getClass().getSimpleName()
-                            : message.strip();
+            default -> SystemError.reason(failure).strip();
         };
     }
 }

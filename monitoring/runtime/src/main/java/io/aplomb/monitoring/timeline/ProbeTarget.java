@@ -1,6 +1,8 @@
 package io.aplomb.monitoring.timeline;
 
 import io.aplomb.host.probe.Endpoint;
+import io.aplomb.linux.SystemError;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -72,7 +75,7 @@ record ProbeTarget(String name, String host, int port, boolean tls, Optional<Str
         try (Socket socket = Endpoint.of(host, port, timeoutMs).connect()) {
             return path.isEmpty() ? Optional.empty() : page(socket, path.get());
         } catch (IOException failed) {
-            return Optional.of(String.valueOf(failed.getMessage()));
+            return Optional.of(SystemError.reason(failed));
         }
     }
 

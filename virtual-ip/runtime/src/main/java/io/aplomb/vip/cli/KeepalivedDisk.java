@@ -2,11 +2,11 @@ package io.aplomb.vip.cli;
 
 import io.aplomb.base.Bytes;
 import io.aplomb.host.file.NamedFiles;
+import io.aplomb.linux.SystemError;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
+
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +32,8 @@ public record KeepalivedDisk(Map<String, byte[]> overrides) implements Keepalive
         }
         try {
             return new Content.Data(Bytes.of(NamedFiles.read(Path.of(path))));
-        } catch (NoSuchFileException absent) {
-            return new Content.Unreadable("No such file or directory");
-        } catch (AccessDeniedException e) {
-            return new Content.Unreadable("Permission denied");
         } catch (IOException failure) {
-            return new Content.Unreadable(String.valueOf(failure.getMessage()));
+            return new Content.Unreadable(SystemError.reason(failure));
         }
     }
 

@@ -2,9 +2,12 @@ package io.aplomb.balancer.routing.files;
 
 import io.aplomb.linux.FileCalls;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.linux.SystemError;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of opening a path.
@@ -113,14 +116,11 @@ public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file,
 
     /** Returns the error as nginx logs it. */
     public String reason() {
-        return errno
-                + switch (errno) {
-                    case 0 -> ": not a regular file";
-                    case SystemCallException.ENOENT -> ": No such file or directory";
-                    case EACCES -> ": Permission denied";
-                    case ENOTDIR -> ": Not a directory";
-                    default -> ": see errno(3)";
-                };
+        return errno == 0
+                ? "0: not a regular file"
+                : SystemError.of(errno)
+                        .map(SystemError::numberedText)
+                        .orElse(errno + ": see errno(3)");
     }
 
     void release() {

@@ -15,11 +15,13 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
-import java.io.FileNotFoundException;
+import io.aplomb.linux.SystemError;
+
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state that a {@link Stream} has only under an nginx configuration: its scope, its attempts to
@@ -240,11 +242,10 @@ public final class NginxRequest {
 
     /** Records the reason for the next {@link #connectFailed}. */
     public void connectError(Throwable cause) {
-        String text = String.valueOf(cause.getMessage());
         connectError =
-                cause instanceof FileNotFoundException
-                        ? "2: No such file or directory"
-                        : text.contains("refused") ? "111: Connection refused" : text;
+                SystemError.of(cause)
+                        .map(SystemError::numberedText)
+                        .orElseGet(() -> SystemError.reason(cause));
     }
 
     public void connectFailed(boolean timedOut) {

@@ -13,8 +13,13 @@ import io.aplomb.balancer.transport.Outbound;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.linux.SystemError;
+
+import jdk.net.ExtendedSocketOptions;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.EOFException;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,11 +31,10 @@ import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import jdk.net.ExtendedSocketOptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The connection of one check. All waits share the most recently set timeout, and failures are
@@ -93,17 +97,14 @@ final class CheckConnection implements AutoCloseable {
      * SOCKS errors.
      */
     private static CheckFailure notConnected(EndpointSpec target, IOException failure) {
-        String reason =
-                failure.getCause() instanceof FileNotFoundException
-                        ? "No such file or directory"
-                        : errorText(failure);
+        String reason = errorText(failure);
         String general = "General socket error (" + reason + ")";
         if (target instanceof EndpointSpec.Unix || target instanceof EndpointSpec.AbstractUnix) {
             return new CheckFailure(CheckStatus.SOCKET_ERROR, general);
         }
         return new CheckFailure(
                 reason.startsWith("SOCKS4") ? CheckStatus.SOCKET_ERROR : CheckStatus.L4_CONNECTION,
-                reason.equals("Network is unreachable") ? general : reason);
+                SystemError.ENETUNREACH.matches(failure) ? general : reason);
     }
 
     private void connect(long timeoutMs, BlockingDialer dialer) throws IOException {
@@ -302,9 +303,6 @@ final class CheckConnection implements AutoCloseable {
         if (e instanceof EOFException || e.getMessage() == null) {
             return "Connection closed";
         }
-        // The JDK abbreviates this message.
-        return e.getMessage().equals("Connection reset")
-                ? "Connection reset by peer"
-                : e.getMessage();
+        return SystemError.reason(e);
     }
 }

@@ -5,15 +5,16 @@ import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.linux.SystemError;
+
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 
 /** {@link Caller} backed by the streams, files and terminal of the current process. */
@@ -73,14 +74,10 @@ final class ProcessCaller implements Caller {
 
     /** Returns the reason in the wording of strerror(3). */
     private static String reason(FileSystemException refused) {
-        return switch (refused) {
-            case NoSuchFileException _ -> "No such file or directory";
-            case AccessDeniedException _ -> "Permission denied";
-            default ->
-                    refused.getReason() == null
-                            ? String.valueOf(refused.getMessage())
-                            : refused.getReason();
-        };
+        return SystemError.of(refused)
+                .map(SystemError::text)
+                .orElseGet(
+                        () -> Objects.toString(refused.getReason(), SystemError.reason(refused)));
     }
 
     @Override

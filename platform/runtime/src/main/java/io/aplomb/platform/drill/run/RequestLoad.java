@@ -4,12 +4,14 @@ import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.security.InsecureTrustManager;
 import io.aplomb.host.time.SystemClock;
+import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.timeline.ProbeSeries;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Period;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ServiceCheck;
 import io.aplomb.platform.model.Entry;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -122,7 +125,7 @@ public final class RequestLoad implements AutoCloseable {
         try {
             socket = connect(request.page());
         } catch (IOException failure) {
-            ended(request, Optional.of(String.valueOf(failure.getMessage())));
+            ended(request, Optional.of(SystemError.reason(failure)));
             return;
         }
         OptionalLong admittedNs = admit();
@@ -158,7 +161,7 @@ public final class RequestLoad implements AutoCloseable {
         try {
             return exchange(connect(page), page);
         } catch (IOException failure) {
-            return Optional.of(String.valueOf(failure.getMessage()));
+            return Optional.of(SystemError.reason(failure));
         }
     }
 
@@ -172,7 +175,7 @@ public final class RequestLoad implements AutoCloseable {
             int status = HttpProbe.fetchBody(socket, request).status();
             return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
         } catch (IOException | GeneralSecurityException failure) {
-            return Optional.of(String.valueOf(failure.getMessage()));
+            return Optional.of(SystemError.reason(failure));
         }
     }
 
