@@ -1,6 +1,7 @@
 package io.aplomb.progres.load;
 
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -78,14 +79,15 @@ final class RequestStatistics {
             longestNs = Math.max(longestNs, nowNs - wait.sinceNs);
             waiting += wait.hasFailed || nowNs - wait.sinceNs > NOTICEABLE_WAIT_NS ? 1 : 0;
         }
-        return "seconds=%.1f requests=%d failures=%d longest-wait-ms=%d waiting=%d registered=%d sessions-lost=%d"
-                .formatted(
-                        TimeUnit.NANOSECONDS.toMillis(nowNs - startNs) / 1000.0,
-                        requests,
-                        failures,
-                        TimeUnit.NANOSECONDS.toMillis(longestNs),
-                        waiting,
-                        registered,
-                        sessionsLost);
+        return String.format(
+                Locale.ROOT,
+                "seconds=%.1f requests=%d failures=%d longest-wait-ms=%d waiting=%d registered=%d sessions-lost=%d",
+                TimeUnit.NANOSECONDS.toMillis(nowNs - startNs) / 1000.0,
+                requests,
+                failures,
+                TimeUnit.NANOSECONDS.toMillis(longestNs),
+                waiting,
+                registered,
+                sessionsLost);
     }
 }

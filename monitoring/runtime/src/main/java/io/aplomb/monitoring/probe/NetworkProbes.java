@@ -4,11 +4,13 @@ import io.aplomb.host.probe.Endpoint;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import io.aplomb.monitoring.probe.Probe.Result;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 /** Monitors for reachability, open TCP ports and protocol greetings. */
@@ -59,9 +61,10 @@ final class NetworkProbes {
             if (address.isReachable(waitMs)) {
                 double ms = (double) (System.nanoTime() - startNs) / NS_PER_MS;
                 if (ms > slowMs) {
-                    throw new UnexpectedResponseException("answered after %.1f ms".formatted(ms));
+                    throw new UnexpectedResponseException(
+                            String.format(Locale.ROOT, "answered after %.1f ms", ms));
                 }
-                return "answered after %.1f ms".formatted(ms);
+                return String.format(Locale.ROOT, "answered after %.1f ms", ms);
             }
         }
         throw new UnexpectedResponseException("no answer");

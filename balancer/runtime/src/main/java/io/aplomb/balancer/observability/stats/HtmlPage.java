@@ -2,6 +2,8 @@ package io.aplomb.balancer.observability.stats;
 
 import io.aplomb.balancer.model.StatsPage;
 
+import java.util.Locale;
+
 /** Renderer for the HTML page of a {@code stats uri}. An instance produces one response. */
 final class HtmlPage {
 
@@ -114,7 +116,7 @@ final class HtmlPage {
             bits /= 1_000;
             unit++;
         }
-        return "%.3f %s".formatted(bits, units[unit]);
+        return String.format(Locale.ROOT, "%.3f %s", bits, units[unit]);
     }
 
     private void legend() {

@@ -8,6 +8,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeEvent;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.schedule.StatusReport;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -175,7 +176,10 @@ public final class TopTool implements Tool {
                                 link.address(),
                                 link.roundTripUs() < 0
                                         ? ""
-                                        : "%.1f ms".formatted(link.roundTripUs() / 1000.0))
+                                        : String.format(
+                                                Locale.ROOT,
+                                                "%.1f ms",
+                                                link.roundTripUs() / 1000.0))
                 : link.address() + " DOWN";
     }
 
