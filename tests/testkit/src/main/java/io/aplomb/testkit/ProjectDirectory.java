@@ -29,6 +29,36 @@ public final class ProjectDirectory {
         return directory;
     }
 
+    /**
+     * Returns the absolute path of a project file in a form that needs no quoting in a
+     * configuration or a command. If the project's own path contains a space or another special
+     * character, the result leads through a symbolic link in the temporary directory.
+     *
+     * @param file relative to the module's directory, such as {@code src/test/resources/a.pem}
+     */
+    public static String unquoted(String file) {
+        return UnquotedRoot.PATH
+                .resolve(root().relativize(Path.of(file).toAbsolutePath()))
+                .toString();
+    }
+
+    /** Lazy holder for the root's path, or for a link to it that is deleted when the JVM exits. */
+    private static final class UnquotedRoot {
+        static final Path PATH = root().toString().matches("[\\w/.-]+") ? root() : link();
+
+        private static Path link() {
+            try {
+                Path directory = Files.createTempDirectory("aplomb-project");
+                directory.toFile().deleteOnExit();
+                Path link = Files.createSymbolicLink(directory.resolve("root"), root());
+                link.toFile().deleteOnExit();
+                return link;
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+    }
+
     /** Returns every project file, relative to the root. */
     public static List<Path> files() {
         Path root = root();

@@ -16,6 +16,7 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.linux.AbstractSockets;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import io.netty.bootstrap.ServerBootstrap;
@@ -29,6 +30,9 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+
+import org.junit.jupiter.api.Test;
+
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -37,7 +41,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 
 class HealthChecksTest {
 
@@ -281,10 +284,7 @@ class HealthChecksTest {
 
     @Test
     void agent_unreachable_doesNotMarkTheServerDown() throws Exception {
-        int port;
-        try (ScriptedServer gone = ScriptedServer.listening()) {
-            port = gone.port();
-        }
+        int port = Ports.free();
         RunningProxies proxies =
                 running(
                         """

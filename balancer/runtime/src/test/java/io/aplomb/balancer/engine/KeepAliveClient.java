@@ -1,22 +1,23 @@
 package io.aplomb.balancer.engine;
 
 import io.aplomb.balancer.protocol.http2.Frames;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 
 /** Test client that sends all its requests on one HTTP/1.1 or HTTP/2 connection. */
 final class KeepAliveClient implements AutoCloseable {
 
-    static final String PKI = Path.of("src/test/resources/pki").toAbsolutePath().toString();
+    static final String PKI = ProjectDirectory.unquoted("src/test/resources/pki");
 
     private final Wire wire;
     private final boolean http2;

@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.DatagramPacket;
@@ -19,10 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests nginx features that responses to plain requests do not show, such as mirrors, client
@@ -32,7 +35,7 @@ class NginxServicesTest {
 
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-    private static final String PKI = Path.of("src/test/resources/pki").toAbsolutePath() + "/";
+    private static final String PKI = ProjectDirectory.unquoted("src/test/resources/pki") + "/";
 
     private final int port = Ports.free();
 

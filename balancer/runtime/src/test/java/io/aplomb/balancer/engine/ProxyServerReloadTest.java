@@ -9,8 +9,17 @@ import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import io.netty.channel.unix.Socket;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -26,14 +35,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a reload is atomic, whichever resource is missing and under concurrent traffic. */
 @Timeout(120)
@@ -117,7 +121,7 @@ class ProxyServerReloadTest {
             assertThatThrownBy(() -> running.reload(broken))
                     .hasMessageContaining("Address already in use");
             assertThatThrownBy(() -> ScriptedClient.connect(fresh).close())
-                    .hasMessageContaining("refused");
+                    .hasCauseInstanceOf(ConnectException.class);
             assertThat(answer()).endsWith("1");
             // The original line still applies: the operator level and below may not set a maximum.
             assertThat(RuntimeClient.send(socket, "set maxconn global 100")).isEqualTo("\n");

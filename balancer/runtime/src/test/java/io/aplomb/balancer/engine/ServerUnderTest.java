@@ -14,15 +14,15 @@ import io.aplomb.balancer.transport.SocketTransfer;
 import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Clock;
+import io.aplomb.testkit.ProjectDirectory;
+
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Test fixture that runs a complete load balancer in this process, with a configuration given as
@@ -106,12 +106,7 @@ final class ServerUnderTest implements AutoCloseable {
 
     /** Returns the path of a certificate in the test resources. */
     static String certificate(String name) {
-        URL found = Objects.requireNonNull(ServerUnderTest.class.getResource("/tls/" + name), name);
-        try {
-            return Path.of(found.toURI()).toString();
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return ProjectDirectory.unquoted("src/test/resources/tls/" + name);
     }
 
     private static ProxyConfig load(String config) {

@@ -5,21 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.testkit.ProjectDirectory;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs TLS checks against a JDK server that has the certificate of www.example.test. */
 @Timeout(60)
@@ -138,7 +140,6 @@ final class CheckTlsTest {
     }
 
     private static String file(String name) {
-        var resource = Objects.requireNonNull(CheckTlsTest.class.getResource("/tls/" + name), name);
-        return Path.of(resource.getPath()).toString();
+        return ProjectDirectory.unquoted("src/test/resources/tls/" + name);
     }
 }

@@ -16,17 +16,19 @@ import io.aplomb.balancer.model.TlsServer;
 import io.aplomb.balancer.transport.TlsContexts;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.host.security.Pem;
+import io.aplomb.testkit.ProjectDirectory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
-import java.net.URISyntaxException;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 /** Runs real in-memory handshakes between the proxy's client and server contexts. */
 final class LoadedTlsContextsTest {
@@ -378,15 +380,7 @@ final class LoadedTlsContextsTest {
     }
 
     private static String file(String name) {
-        try {
-            return Path.of(
-                            java.util.Objects.requireNonNull(
-                                            LoadedTlsContextsTest.class.getResource("/tls/" + name))
-                                    .toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
+        return ProjectDirectory.unquoted("src/test/resources/tls/" + name);
     }
 
     private static TlsSessionFacts handshake(Bind bind, TlsClient client, @Nullable String name)

@@ -6,19 +6,19 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ControlSocketTest {
 
@@ -120,9 +120,7 @@ class ControlSocketTest {
         assertThat(ended.waitFor()).isZero();
         RuntimeDirectory.create(folder);
         Path left = folder.resolve("proxy-" + ended.pid() + ".sock");
-        try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            socket.bind(UnixDomainSocketAddress.of(left));
-        }
+        Ports.staleSocket(left);
         assertThat(left).exists();
 
         try (ControlSocket _ =
@@ -151,10 +149,7 @@ class ControlSocketTest {
             Polling.await(
                     "the zombie", () -> ProcessTable.running(pid).isEmpty(), parent::toString);
             RuntimeDirectory.create(folder);
-            try (ServerSocketChannel socket =
-                    ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-                socket.bind(UnixDomainSocketAddress.of(folder.resolve("cache-" + pid + ".sock")));
-            }
+            Ports.staleSocket(folder.resolve("cache-" + pid + ".sock"));
 
             ControlSocketDirectory directory = new ControlSocketDirectory(environment);
             assertThat(directory.dead()).containsExactly("cache");
