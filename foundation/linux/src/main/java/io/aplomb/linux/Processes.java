@@ -159,6 +159,7 @@ public final class Processes {
      * JDK's own process launch waits until all copies of an internal pipe are closed. Before glibc
      * 2.34 the child does inherit them.
      *
+     * @param arguments the complete argument vector as text, which the child receives in UTF-8
      * @param standardInput the descriptor that the child reads from
      */
     public static int spawnIsolated(
@@ -272,7 +273,8 @@ public final class Processes {
                     MethodHandle closeFrom = Spawn.ACTIONS_CLOSE_FROM.get();
                     int _ = (int) closeFrom.invokeExact(state, actions, last + 1);
                 }
-                return spawn(arena, actions, true, executable, arguments, environment);
+                List<String> encoded = arguments.stream().map(Processes::toByteString).toList();
+                return spawn(arena, actions, true, executable, encoded, environment);
             } finally {
                 int _ = (int) Spawn.ACTIONS_DESTROY.invokeExact(state, actions);
             }
@@ -432,6 +434,13 @@ public final class Processes {
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
+    }
+
+    /**
+     * Returns the UTF-8 encoding of a text with one character per byte, as {@link #spawn} takes it.
+     */
+    public static String toByteString(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     private static List<String> zeroTerminated(Path file) throws IOException {

@@ -49,6 +49,16 @@ class ProcessesTest {
     }
 
     @Test
+    void spawnIsolated_argumentWithAccents_arrivesInUtf8() throws IOException {
+        List<String> arguments = List.of("sh", "-c", "test $0 = $(printf 'd\\303\\251p')", "dép");
+        var input = Descriptors.pipe();
+        int pid = Processes.spawnIsolated("/bin/sh", arguments, List.of(), input.readFd());
+        Descriptors.close(input.readFd());
+        Descriptors.close(input.writeFd());
+        assertThat(Processes.awaitStatus(pid)).isZero();
+    }
+
+    @Test
     void spawn_missingProgram_throwsEnoent() {
         assertThatThrownBy(() -> Processes.spawn("/no/such/program", List.of("x"), List.of()))
                 .isInstanceOfSatisfying(

@@ -1,7 +1,6 @@
 package io.aplomb.balancer.service;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aplomb.balancer.engine.HeapTrimmer;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
@@ -134,7 +133,7 @@ final class WorkerCommand {
         command.add("-Djava.io.tmpdir=" + temporary);
         command.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), Worker.class.getName()));
-        return command.stream().map(each -> new String(each.getBytes(UTF_8), ISO_8859_1)).toList();
+        return List.copyOf(command);
     }
 
     private static List<String> daemonOptions(Deployment deployment) {

@@ -84,7 +84,8 @@ class WorkerTest {
         try {
             Descriptors.listen(listening, 1);
             // Standard output belongs to the test runner.
-            return Processes.spawnIsolated(command.getFirst(), command, List.of(), listening, 2);
+            return Processes.spawnIsolated(
+                    command.getFirst(), command, List.of("LC_ALL=C.UTF-8"), listening, 2);
         } finally {
             Descriptors.close(listening);
         }

@@ -84,14 +84,12 @@ final class StepRunner implements Closeable {
         try {
             List<String> variables = new ArrayList<>();
             command.environment()
-                    .forEach((name, value) -> variables.add(toByteString(name + '=' + value)));
+                    .forEach(
+                            (name, value) ->
+                                    variables.add(Processes.toByteString(name + '=' + value)));
             int pid =
                     Processes.spawnIsolated(
-                            executable(command),
-                            command.arguments().stream().map(StepRunner::toByteString).toList(),
-                            variables,
-                            nullFd,
-                            nullFd);
+                            executable(command), command.arguments(), variables, nullFd, nullFd);
             ProcessDescriptor process = ProcessDescriptor.open(pid);
             children.put(process.fd(), new Child(run, process, toEvent));
         } catch (SystemCallException refused) {
@@ -99,28 +97,18 @@ final class StepRunner implements Closeable {
         }
     }
 
-    /**
-     * Encodes text as UTF-8 with one character per byte, which is the form that the spawn call
-     * expects.
-     */
-    private static String toByteString(String text) {
-        return new String(
-                text.getBytes(java.nio.charset.StandardCharsets.UTF_8),
-                java.nio.charset.StandardCharsets.ISO_8859_1);
-    }
-
     private static String executable(StopStep.Command command) {
         String program = command.arguments().getFirst();
         if (program.indexOf('/') >= 0) {
-            return toByteString(program);
+            return program;
         }
         String path = command.environment().getOrDefault("PATH", SystemPrograms.PACKAGE_PATH);
         for (String directory : path.split(":")) {
             if (Files.isExecutable(Path.of(directory, program))) {
-                return toByteString(directory + '/' + program);
+                return directory + '/' + program;
             }
         }
-        return toByteString(program);
+        return program;
     }
 
     /** Number of kill passes, because a process may fork while it is being killed. */
