@@ -33,7 +33,6 @@ import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.linux.SystemError;
-
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;

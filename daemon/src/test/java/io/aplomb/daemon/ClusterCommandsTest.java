@@ -33,11 +33,6 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.testkit.Polling;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,6 +50,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the cluster commands end to end, from the command line through a daemon with a fake node.

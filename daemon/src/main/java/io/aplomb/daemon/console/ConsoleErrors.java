@@ -1,7 +1,6 @@
 package io.aplomb.daemon.console;
 
 import io.aplomb.linux.SystemError;
-
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;

@@ -13,7 +13,6 @@ import io.aplomb.cluster.join.KnownHosts;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.linux.SystemError;
-
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;

@@ -3,10 +3,6 @@ package io.aplomb.testkit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -34,16 +30,6 @@ public final class Ports {
             }
         }
         throw new IllegalStateException("no port is free");
-    }
-
-    /**
-     * Creates the file of a Unix socket that refuses connections, such as a killed process leaves.
-     * The socket never listens, because a child being forked would inherit it and keep it open.
-     */
-    public static void staleSocket(Path file) throws IOException {
-        try (SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            socket.bind(UnixDomainSocketAddress.of(file));
-        }
     }
 
     /** Returns whether the port has no listener on any address. */

@@ -5,9 +5,6 @@ import io.aplomb.balancer.tls.StartupFiles;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.linux.SystemError;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -15,6 +12,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * File access on this machine, with relative paths resolved against the configured working

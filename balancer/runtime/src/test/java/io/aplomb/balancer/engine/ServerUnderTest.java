@@ -15,14 +15,12 @@ import io.aplomb.balancer.transport.Transport;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Clock;
 import io.aplomb.testkit.ProjectDirectory;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Test fixture that runs a complete load balancer in this process, with a configuration given as

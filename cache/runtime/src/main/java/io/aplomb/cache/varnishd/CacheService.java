@@ -23,7 +23,6 @@ import io.aplomb.cache.store.Store;
 import io.aplomb.cache.vcl.Backend;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.SystemError;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;

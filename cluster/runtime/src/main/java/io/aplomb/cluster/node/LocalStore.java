@@ -16,7 +16,6 @@ import io.aplomb.cluster.store.StoreTls;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.linux.Disks;
 import io.aplomb.linux.SystemError;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;

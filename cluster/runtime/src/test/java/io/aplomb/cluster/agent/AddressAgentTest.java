@@ -16,6 +16,7 @@ import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -344,7 +345,7 @@ class AddressAgentTest {
                             assertThat(accepted.getInputStream().read()).isEqualTo(7);
                         }
                         assertThatThrownBy(() -> connect(site, 60_000))
-                                .hasMessageContaining("refused");
+                                .isInstanceOf(ConnectException.class);
                         return site;
                     });
             assertThat(perform(machine, "stop", vip).rc()).isZero();

@@ -4,9 +4,6 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.PinnedFile;
 import io.aplomb.linux.SystemError;
 import io.aplomb.linux.UserDatabase;
-
-import jdk.net.ExtendedSocketOptions;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -26,6 +23,7 @@ import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * The part of {@link Socket} that JDBC drivers use, on a Unix socket. The JDK has only channels for

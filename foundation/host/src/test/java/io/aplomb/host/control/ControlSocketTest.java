@@ -6,12 +6,7 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Polling;
-import io.aplomb.testkit.Ports;
-
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
+import io.aplomb.testkit.StaleSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +14,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ControlSocketTest {
 
@@ -120,7 +118,7 @@ class ControlSocketTest {
         assertThat(ended.waitFor()).isZero();
         RuntimeDirectory.create(folder);
         Path left = folder.resolve("proxy-" + ended.pid() + ".sock");
-        Ports.staleSocket(left);
+        StaleSocket.create(left);
         assertThat(left).exists();
 
         try (ControlSocket _ =
@@ -149,7 +147,7 @@ class ControlSocketTest {
             Polling.await(
                     "the zombie", () -> ProcessTable.running(pid).isEmpty(), parent::toString);
             RuntimeDirectory.create(folder);
-            Ports.staleSocket(folder.resolve("cache-" + pid + ".sock"));
+            StaleSocket.create(folder.resolve("cache-" + pid + ".sock"));
 
             ControlSocketDirectory directory = new ControlSocketDirectory(environment);
             assertThat(directory.dead()).containsExactly("cache");

@@ -3,12 +3,7 @@ package io.aplomb.host.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.testkit.Ports;
-
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
+import io.aplomb.testkit.StaleSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class AdminSocketTest {
@@ -173,7 +171,7 @@ class AdminSocketTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("another daemon");
         }
-        Ports.staleSocket(socket());
+        StaleSocket.create(socket());
         try (AdminServer _ = AdminServer.open(socket(), _ -> 3)) {
             assertThat(AdminClient.execute(socket(), new FakeCaller(request()))).isEqualTo(3);
         }

@@ -3,12 +3,10 @@ package io.aplomb.monitoring.probe;
 import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
-
 import java.io.IOException;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Set;
-
 import javax.naming.Context;
 import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;

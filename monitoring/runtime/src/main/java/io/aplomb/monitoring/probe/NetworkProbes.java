@@ -4,7 +4,6 @@ import io.aplomb.host.probe.Endpoint;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import io.aplomb.monitoring.probe.Probe.Result;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -2,7 +2,6 @@ package io.aplomb.monitoring.probe;
 
 import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.probe.Probe.Result;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.aplomb.monitoring.timeline;
 
 import io.aplomb.host.probe.Endpoint;
 import io.aplomb.linux.SystemError;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -12,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;

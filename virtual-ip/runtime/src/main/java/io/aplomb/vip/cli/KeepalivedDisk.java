@@ -4,7 +4,6 @@ import io.aplomb.base.Bytes;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.linux.SystemError;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

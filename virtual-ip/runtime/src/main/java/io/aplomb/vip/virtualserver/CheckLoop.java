@@ -1,5 +1,6 @@
 package io.aplomb.vip.virtualserver;
 
+import io.aplomb.linux.SystemError;
 import io.aplomb.vip.lvs.pool.CheckState;
 import io.aplomb.vip.lvs.pool.VirtualServerState;
 import io.aplomb.vip.model.Checker;
@@ -92,7 +93,7 @@ final class CheckLoop implements Runnable {
         try {
             return check.run();
         } catch (IOException failure) {
-            return Result.failed(String.valueOf(failure.getMessage()));
+            return Result.failed(SystemError.reason(failure));
         }
     }
 

@@ -17,7 +17,7 @@ import io.aplomb.vip.model.Checker.Timing;
 import io.aplomb.vip.model.Script;
 import io.aplomb.vip.node.ScriptRunner;
 import io.aplomb.vip.virtualserver.RealServerCheck.Result;
-import java.io.IOException;
+import java.net.ConnectException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -51,8 +51,7 @@ class ChecksTest {
             assertThat(new TcpCheck(tcp(port)).run().success()).isTrue();
         }
         assertThatThrownBy(() -> new TcpCheck(tcp(port)).run())
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("refused");
+                .isInstanceOf(ConnectException.class);
     }
 
     @Test

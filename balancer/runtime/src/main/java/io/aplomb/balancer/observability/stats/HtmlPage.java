@@ -1,7 +1,6 @@
 package io.aplomb.balancer.observability.stats;
 
 import io.aplomb.balancer.model.StatsPage;
-
 import java.util.Locale;
 
 /** Renderer for the HTML page of a {@code stats uri}. An instance produces one response. */

@@ -3,11 +3,9 @@ package io.aplomb.balancer.routing.files;
 import io.aplomb.linux.FileCalls;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.SystemError;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of opening a path.

@@ -16,12 +16,10 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.aplomb.linux.SystemError;
-
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that a {@link Stream} has only under an nginx configuration: its scope, its attempts to

@@ -14,11 +14,6 @@ import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.linux.SystemError;
-
-import jdk.net.ExtendedSocketOptions;
-
-import org.jspecify.annotations.Nullable;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,10 +26,11 @@ import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connection of one check. All waits share the most recently set timeout, and failures are

@@ -6,7 +6,6 @@ import io.aplomb.host.file.AtomicFile.Option;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.linux.SystemError;
-
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;

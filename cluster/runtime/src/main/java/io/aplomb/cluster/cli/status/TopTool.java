@@ -8,7 +8,6 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeEvent;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.schedule.StatusReport;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

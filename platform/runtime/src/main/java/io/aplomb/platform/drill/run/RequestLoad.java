@@ -11,7 +11,6 @@ import io.aplomb.platform.drill.Period;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ServiceCheck;
 import io.aplomb.platform.model.Entry;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +27,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
