@@ -655,7 +655,7 @@ class ClusterCommandsTest {
                 "1",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 directory.resolve("no-token"),
-                Map.of());
+                Map.of("APLOMB_STATE", directory.toString()));
     }
 
     private int pcs(String... arguments) {

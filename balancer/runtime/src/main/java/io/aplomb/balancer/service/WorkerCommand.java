@@ -133,7 +133,7 @@ final class WorkerCommand {
         command.add("-Djava.io.tmpdir=" + temporary);
         command.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), Worker.class.getName()));
-        return command.stream().map(Processes::toByteString).toList();
+        return List.copyOf(command);
     }
 
     private static List<String> daemonOptions(Deployment deployment) {

@@ -74,15 +74,6 @@ public final class Addresses {
                 && inet.getAddress() instanceof java.net.Inet6Address;
     }
 
-    /**
-     * Returns the operating system's error text without Netty's prefix {@code bind(..) failed with
-     * error(-98): }.
-     */
-    public static String systemMessage(String message) {
-        int lead = message.lastIndexOf("): ");
-        return lead < 0 ? message : message.substring(lead + 3);
-    }
-
     /** Formats the local address of a channel for display. */
     public static String text(Channel channel) {
         return text(channel.localAddress());

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.transport;
 
 import io.aplomb.base.Check;
+import io.aplomb.linux.SystemError;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -90,7 +91,7 @@ public final class BlockingStream implements AutoCloseable {
         if (cause == null) {
             return -1;
         }
-        throw new IOException(Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
+        throw new IOException(SystemError.reason(cause), cause);
     }
 
     private ReadEvent next(long timeoutMs) throws IOException {
@@ -126,8 +127,7 @@ public final class BlockingStream implements AutoCloseable {
         }
         if (!writing.isSuccess()) {
             Throwable cause = Connections.causeOf(writing);
-            throw new IOException(
-                    Addresses.systemMessage(String.valueOf(cause.getMessage())), cause);
+            throw new IOException(SystemError.reason(cause), cause);
         }
     }
 

@@ -16,6 +16,7 @@ import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.linux.AbstractSockets;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import io.netty.bootstrap.ServerBootstrap;
@@ -282,10 +283,7 @@ class HealthChecksTest {
 
     @Test
     void agent_unreachable_doesNotMarkTheServerDown() throws Exception {
-        int port;
-        try (ScriptedServer gone = ScriptedServer.listening()) {
-            port = gone.port();
-        }
+        int port = Ports.free();
         RunningProxies proxies =
                 running(
                         """

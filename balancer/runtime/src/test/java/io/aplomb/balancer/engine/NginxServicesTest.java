@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
@@ -32,7 +33,7 @@ class NginxServicesTest {
 
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok";
 
-    private static final String PKI = Path.of("src/test/resources/pki").toAbsolutePath() + "/";
+    private static final String PKI = ProjectDirectory.unquoted("src/test/resources/pki") + "/";
 
     private final int port = Ports.free();
 

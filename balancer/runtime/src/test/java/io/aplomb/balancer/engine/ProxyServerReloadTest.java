@@ -11,6 +11,7 @@ import io.netty.channel.unix.Socket;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -117,7 +118,7 @@ class ProxyServerReloadTest {
             assertThatThrownBy(() -> running.reload(broken))
                     .hasMessageContaining("Address already in use");
             assertThatThrownBy(() -> ScriptedClient.connect(fresh).close())
-                    .hasMessageContaining("refused");
+                    .hasCauseInstanceOf(ConnectException.class);
             assertThat(answer()).endsWith("1");
             // The original line still applies: the operator level and below may not set a maximum.
             assertThat(RuntimeClient.send(socket, "set maxconn global 100")).isEqualTo("\n");

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.model.CertificateSearch;
 import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -138,7 +137,6 @@ final class CheckTlsTest {
     }
 
     private static String file(String name) {
-        var resource = Objects.requireNonNull(CheckTlsTest.class.getResource("/tls/" + name), name);
-        return Path.of(resource.getPath()).toString();
+        return ProjectDirectory.unquoted("src/test/resources/tls/" + name);
     }
 }

@@ -89,11 +89,7 @@ final class StepRunner implements Closeable {
                                     variables.add(Processes.toByteString(name + '=' + value)));
             int pid =
                     Processes.spawnIsolated(
-                            executable(command),
-                            command.arguments().stream().map(Processes::toByteString).toList(),
-                            variables,
-                            nullFd,
-                            nullFd);
+                            executable(command), command.arguments(), variables, nullFd, nullFd);
             ProcessDescriptor process = ProcessDescriptor.open(pid);
             children.put(process.fd(), new Child(run, process, toEvent));
         } catch (SystemCallException refused) {

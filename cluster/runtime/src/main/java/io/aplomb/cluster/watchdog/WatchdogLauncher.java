@@ -87,13 +87,12 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
     /** Starts a process in the namespaces of the calling thread, without waiting for it. */
     WatchdogConnection spawn() throws IOException {
         List<String> command = commandLine();
-        List<String> arguments = command.stream().map(Processes::toByteString).toList();
         List<String> variables = new ArrayList<>(List.of(MALLOC_SETTING));
         MachineActions.ENVIRONMENT.forEach((name, value) -> variables.add(name + '=' + value));
         int nullFd = Descriptors.openReadWrite("/dev/null");
         int pid;
         try {
-            pid = Processes.spawnIsolated(command.getFirst(), arguments, variables, nullFd, nullFd);
+            pid = Processes.spawnIsolated(command.getFirst(), command, variables, nullFd, nullFd);
         } finally {
             Descriptors.close(nullFd);
         }

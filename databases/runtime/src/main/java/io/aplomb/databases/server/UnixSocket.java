@@ -2,6 +2,7 @@ package io.aplomb.databases.server;
 
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.PinnedFile;
+import io.aplomb.linux.SystemError;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,7 +60,7 @@ final class UnixSocket extends Socket {
             }
         } catch (IOException failed) {
             close();
-            throw String.valueOf(failed.getMessage()).contains("temporarily unavailable")
+            throw SystemError.EAGAIN.matches(failed)
                     ? new SocketTimeoutException("the server accepts no connections")
                     : failed;
         }

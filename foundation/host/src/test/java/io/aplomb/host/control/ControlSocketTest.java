@@ -6,10 +6,8 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.StaleSocket;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -120,9 +118,7 @@ class ControlSocketTest {
         assertThat(ended.waitFor()).isZero();
         RuntimeDirectory.create(folder);
         Path left = folder.resolve("proxy-" + ended.pid() + ".sock");
-        try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            socket.bind(UnixDomainSocketAddress.of(left));
-        }
+        StaleSocket.create(left);
         assertThat(left).exists();
 
         try (ControlSocket _ =
@@ -151,10 +147,7 @@ class ControlSocketTest {
             Polling.await(
                     "the zombie", () -> ProcessTable.running(pid).isEmpty(), parent::toString);
             RuntimeDirectory.create(folder);
-            try (ServerSocketChannel socket =
-                    ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-                socket.bind(UnixDomainSocketAddress.of(folder.resolve("cache-" + pid + ".sock")));
-            }
+            StaleSocket.create(folder.resolve("cache-" + pid + ".sock"));
 
             ControlSocketDirectory directory = new ControlSocketDirectory(environment);
             assertThat(directory.dead()).containsExactly("cache");

@@ -3,6 +3,7 @@ package io.aplomb.host.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.StaleSocket;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -170,10 +171,7 @@ class AdminSocketTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("another daemon");
         }
-        try (var leftover =
-                java.nio.channels.ServerSocketChannel.open(java.net.StandardProtocolFamily.UNIX)) {
-            leftover.bind(address());
-        }
+        StaleSocket.create(socket());
         try (AdminServer _ = AdminServer.open(socket(), _ -> 3)) {
             assertThat(AdminClient.execute(socket(), new FakeCaller(request()))).isEqualTo(3);
         }

@@ -1,5 +1,6 @@
 package io.aplomb.monitoring.probe;
 
+import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.probe.ParallelHostCheck.UnexpectedResponseException;
 import io.aplomb.monitoring.probe.Probe.InvalidArgumentsException;
 import java.io.IOException;
@@ -64,7 +65,7 @@ record LdapProbe(
             }
         } catch (NamingException failure) {
             Throwable cause = failure.getRootCause() == null ? failure : failure.getRootCause();
-            throw new UnexpectedResponseException(String.valueOf(cause.getMessage()));
+            throw new UnexpectedResponseException(SystemError.reason(cause));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LogDirectoryTest {
     @Test
+    @SystemTest
     void groupWritableParent_isAccepted_butNoLinkOrSharedDirectory(@TempDir Path parent)
             throws IOException {
         assumeTrue(SystemAccount.canSwitch());

@@ -6,6 +6,7 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import io.aplomb.vip.model.TrackProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ class TrackProcessWatcherTest {
     }
 
     @Test
+    @SystemTest
     void reportedProcesses_areNoticed() throws Exception {
         ProcessSource source;
         try {

@@ -2,6 +2,7 @@ package io.aplomb.balancer.routing.files;
 
 import io.aplomb.linux.FileCalls;
 import io.aplomb.linux.SystemCallException;
+import io.aplomb.linux.SystemError;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -113,14 +114,11 @@ public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file,
 
     /** Returns the error as nginx logs it. */
     public String reason() {
-        return errno
-                + switch (errno) {
-                    case 0 -> ": not a regular file";
-                    case SystemCallException.ENOENT -> ": No such file or directory";
-                    case EACCES -> ": Permission denied";
-                    case ENOTDIR -> ": Not a directory";
-                    default -> ": see errno(3)";
-                };
+        return errno == 0
+                ? "0: not a regular file"
+                : SystemError.of(errno)
+                        .map(SystemError::numberedText)
+                        .orElse(errno + ": see errno(3)");
     }
 
     void release() {

@@ -175,7 +175,10 @@ public final class TopTool implements Tool {
                                 link.address(),
                                 link.roundTripUs() < 0
                                         ? ""
-                                        : "%.1f ms".formatted(link.roundTripUs() / 1000.0))
+                                        : String.format(
+                                                Locale.ROOT,
+                                                "%.1f ms",
+                                                link.roundTripUs() / 1000.0))
                 : link.address() + " DOWN";
     }
 

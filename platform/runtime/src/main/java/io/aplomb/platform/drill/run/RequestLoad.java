@@ -4,6 +4,7 @@ import io.aplomb.host.probe.Endpoint;
 import io.aplomb.host.probe.HttpProbe;
 import io.aplomb.host.security.InsecureTrustManager;
 import io.aplomb.host.time.SystemClock;
+import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.timeline.ProbeSeries;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Period;
@@ -122,7 +123,7 @@ public final class RequestLoad implements AutoCloseable {
         try {
             socket = connect(request.page());
         } catch (IOException failure) {
-            ended(request, Optional.of(String.valueOf(failure.getMessage())));
+            ended(request, Optional.of(SystemError.reason(failure)));
             return;
         }
         OptionalLong admittedNs = admit();
@@ -158,7 +159,7 @@ public final class RequestLoad implements AutoCloseable {
         try {
             return exchange(connect(page), page);
         } catch (IOException failure) {
-            return Optional.of(String.valueOf(failure.getMessage()));
+            return Optional.of(SystemError.reason(failure));
         }
     }
 
@@ -172,7 +173,7 @@ public final class RequestLoad implements AutoCloseable {
             int status = HttpProbe.fetchBody(socket, request).status();
             return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
         } catch (IOException | GeneralSecurityException failure) {
-            return Optional.of(String.valueOf(failure.getMessage()));
+            return Optional.of(SystemError.reason(failure));
         }
     }
 
