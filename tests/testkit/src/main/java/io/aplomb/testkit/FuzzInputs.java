@@ -12,7 +12,8 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * The committed inputs of a fuzz target. The build replays them without Jazzer's agent, which would
- * slow down all other tests in the process. Jazzer's own tests run only with {@code JAZZER_FUZZ=1}. Thread-safe.
+ * slow down all other tests in the process. Jazzer's own tests run only with {@code JAZZER_FUZZ=1}.
+ * Thread-safe.
  */
 public final class FuzzInputs {
     private FuzzInputs() {}

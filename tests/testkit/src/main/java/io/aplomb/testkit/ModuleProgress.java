@@ -1,13 +1,12 @@
 package io.aplomb.testkit;
 
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
-
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * JUnit listener that prints one line when a JVM has run its tests, so that a build without Maven's

@@ -1,11 +1,10 @@
 package io.aplomb.testkit;
 
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Marks a test class or method that takes seconds, usually because it forms a Raft group, starts a

@@ -3,4 +3,3 @@
 package io.aplomb.testkit;
 
 import org.jspecify.annotations.NullMarked;
-
