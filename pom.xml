@@ -62,7 +62,7 @@
         <!-- Whether the output of a test is shown only if it fails. -->
         <test.quiet>true</test.quiet>
         <!-- For each method without a @Timeout. Only a test that hangs takes this long, even on a busy machine. -->
-        <test.timeout>10m</test.timeout>
+        <test.timeout>5m</test.timeout>
         <!-- A method in its own thread also times out if it ignores interrupts, as the read of a socket does. -->
         <test.timeout.threads>SEPARATE_THREAD</test.timeout.threads>
         <!-- Whether test classes run at the same time, and how many for each processor. Many tests mostly wait. -->

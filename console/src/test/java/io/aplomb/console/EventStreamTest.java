@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.console.demo.FakePlatform;
+import io.aplomb.testkit.SlowTest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +55,7 @@ class EventStreamTest {
     }
 
     @Test
+    @SlowTest
     void hundredViewers_costThePlatformNoMoreThanOne() throws Exception {
         var platform = new FakePlatform(System::currentTimeMillis);
         try (RunningConsole console = RunningConsole.start(directory, platform)) {
@@ -74,6 +76,7 @@ class EventStreamTest {
     }
 
     @Test
+    @SlowTest
     void gzipStream_decodesAsOneStream() throws Exception {
         try (RunningConsole console = RunningConsole.start(directory)) {
             HttpResponse<InputStream> answer = openStream(console, "br, gzip");

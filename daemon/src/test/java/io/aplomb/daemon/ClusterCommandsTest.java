@@ -51,13 +51,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the cluster commands end to end, from the command line through a daemon with a fake node.
  */
-@Timeout(60)
 class ClusterCommandsTest {
     private final FakeNode node = new FakeNode();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

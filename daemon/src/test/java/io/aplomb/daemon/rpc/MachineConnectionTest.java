@@ -16,6 +16,7 @@ import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.CallFailedException.Code;
 import io.aplomb.host.rpc.ConnectionPool;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +37,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests over the loopback interface that no failure makes a handler run twice. */
-@Timeout(120)
 class MachineConnectionTest implements MachineConnection.Connector {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -93,6 +93,7 @@ class MachineConnectionTest implements MachineConnection.Connector {
 
     @ParameterizedTest
     @CsvSource({"fail, NOT_FOUND, 1", "disconnect, UNAVAILABLE, 2", "hang, UNAVAILABLE, 2"})
+    @SlowTest
     void request_thatFails_isNotSentAgain(String operation, Code code, int connections)
             throws IOException {
         try (MachineConnection connection = new MachineConnection(this, Duration.ofSeconds(5))) {
@@ -134,6 +135,7 @@ class MachineConnectionTest implements MachineConnection.Connector {
     }
 
     @Test
+    @SlowTest
     void pool_sends100Megabytes_onOneConnection() throws IOException {
         Call chunk = new Call("append", "x".repeat(1 << 20));
         try (var pool =

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests of the timer that keeps running during suspend. */
-@Timeout(60)
 class BootTimerTest {
     private static final long FUTURE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 

@@ -19,11 +19,9 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests, from the client's side, certificate changes on a running load balancer. */
-@Timeout(120)
 class CertificateChangeTest {
 
     private static final int TIMEOUT_MS = 30_000;

@@ -7,6 +7,7 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -291,6 +292,7 @@ class ChangedAdmissionTest {
     }
 
     @Test
+    @SlowTest
     void idleConnections_afterReload_areClosedUnlessMigratable() throws Exception {
         int otherPort = Ports.free();
         String config =

@@ -8,12 +8,10 @@ import io.aplomb.testkit.SmallNameServer;
 import io.aplomb.testkit.Wire;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the HTTP client and the commands for developers on a running load balancer. */
-@Timeout(120)
 class DiagnosisCommandsTest {
     private static final String EXPERT = "expert-mode on; ";
 

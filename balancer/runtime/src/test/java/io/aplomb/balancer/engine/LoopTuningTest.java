@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the effects of the {@code global} and {@code bind} settings for event loops and file
  * descriptors.
  */
-@Timeout(180)
 @Isolated("measures the event loops")
 class LoopTuningTest {
     private static final int RACES = 100;

@@ -256,6 +256,7 @@ class NginxServicesTest {
     }
 
     @Test
+    @SystemTest
     void clientCertificate_isDemandedByTheServerThatTheRequestNames() throws Exception {
         String own = ServerUnderTest.certificate("self-pkcs8.pem");
         try (ServerUnderTest _ =

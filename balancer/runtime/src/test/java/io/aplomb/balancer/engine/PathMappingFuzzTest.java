@@ -19,7 +19,6 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * inputs run in every build. To search for new ones, set the environment variable {@code
  * JAZZER_FUZZ=1} and run this class alone.
  */
-@Timeout(600)
 class PathMappingFuzzTest {
     private static final String SITE =
             """

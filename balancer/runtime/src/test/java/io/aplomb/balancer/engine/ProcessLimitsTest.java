@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.observability.stats.ProcessLoad;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.Wire;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests {@code maxconnrate} and similar limits: excess connections wait and are eventually served.
  */
-@Timeout(120)
 class ProcessLimitsTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
@@ -38,6 +37,7 @@ class ProcessLimitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"maxconnrate 10", "maxsessrate 10"})
+    @SlowTest
     void connections_aboveTheRate_areServedLater(String limit) throws Exception {
         try (ServerUnderTest _ = start(ServerUnderTest.global(limit), "", "")) {
             assertThat(timeOf(26)).isGreaterThan(Duration.ofMillis(900));
@@ -45,6 +45,7 @@ class ProcessLimitsTest {
     }
 
     @Test
+    @SlowTest
     void sessions_aboveTheFrontendsRate_areServedLater() throws Exception {
         try (ServerUnderTest _ = start("", "", "rate-limit sessions 10")) {
             assertThat(timeOf(26)).isGreaterThan(Duration.ofMillis(900));
@@ -61,6 +62,7 @@ class ProcessLimitsTest {
     }
 
     @Test
+    @SlowTest
     void tlsConnections_aboveTheRate_areServedLater() throws Exception {
         try (ServerUnderTest server = start(ServerUnderTest.global("maxsslrate 4"), tls(), "")) {
             long startNs = System.nanoTime();

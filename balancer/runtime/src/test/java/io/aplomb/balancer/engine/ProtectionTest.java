@@ -9,6 +9,7 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.Wire;
 import java.io.UncheckedIOException;
 import java.net.SocketException;
@@ -253,6 +254,7 @@ class ProtectionTest {
 
     /** Runs the attacks concurrently, since each takes the configuration's five seconds. */
     @Test
+    @SlowTest
     void slowAttacks_allAtOnce_areCutOff() throws Exception {
         List<Script> scripts =
                 List.of(

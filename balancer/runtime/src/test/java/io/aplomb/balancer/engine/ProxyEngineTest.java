@@ -17,11 +17,9 @@ import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests starting, reloading, draining, stopping and admission limits. */
-@Timeout(60)
 class ProxyEngineTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

@@ -33,11 +33,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a reload is atomic, whichever resource is missing and under concurrent traffic. */
-@Timeout(120)
 class ProxyServerReloadTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

@@ -11,6 +11,7 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.Wire;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +125,7 @@ class ResilienceTest {
     }
 
     @Test
+    @SlowTest
     void relativeOutlier_whateverItsTrialsGet_costsNoRequest_untilNoOtherIsLeft() throws Exception {
         AtomicInteger received = new AtomicInteger();
         AtomicReference<Consumer<Wire>> fault = new AtomicReference<>(answer(500));
@@ -178,6 +180,7 @@ class ResilienceTest {
     }
 
     @Test
+    @SlowTest
     void relativeOutlier_checksTimeOut_serverStaysUpOnlyWhileItAnswers() throws Exception {
         AtomicInteger checks = new AtomicInteger();
         int port =

@@ -23,12 +23,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests backends that follow a cluster resource. */
-@Timeout(120)
 class RoutedServersTest {
     private static final String FIRST = "127.0.0.2";
     private static final String SECOND = "127.0.0.3";

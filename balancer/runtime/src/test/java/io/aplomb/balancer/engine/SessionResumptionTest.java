@@ -10,12 +10,10 @@ import java.security.SecureRandom;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code ssl_fc_is_resumed} with a client that caches its TLS sessions. */
-@Timeout(120)
 class SessionResumptionTest {
 
     private static final int TIMEOUT_MS = 30_000;

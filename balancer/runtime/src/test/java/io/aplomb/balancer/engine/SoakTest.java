@@ -11,6 +11,7 @@ import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * must be idle, with no leaks. {@code -Daplomb.soak.seconds=3600} runs it in real time.
  */
 @Isolated
+@SlowTest
 class SoakTest {
     private static final int MINUTES = 60;
     private static final long MINUTE_MS = Long.getLong("aplomb.soak.seconds", 10) * 1_000 / MINUTES;

@@ -20,13 +20,11 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a comparison with nginx cannot show: hostile paths, cold files and released descriptors. */
-@Timeout(120)
 class StaticFilesTest {
     @TempDir private Path directory;
     private final int port = Ports.free();

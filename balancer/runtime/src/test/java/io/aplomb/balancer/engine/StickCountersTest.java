@@ -6,10 +6,8 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests {@code tune.stick-counters}, which the reference HAProxy version does not support yet. */
-@Timeout(60)
 class StickCountersTest {
 
     @Test

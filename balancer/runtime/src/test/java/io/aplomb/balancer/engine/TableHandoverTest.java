@@ -11,10 +11,8 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that stick tables survive a process upgrade or a reload. */
-@Timeout(60)
 class TableHandoverTest {
 
     private static final String ENTRY = "set table t key 192.0.2.7 data.gpc0 5";

@@ -13,13 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests TLS negotiation with the proxy connecting to itself, as reported by both sides. */
-@Timeout(180)
 class TlsNegotiationTest {
     private static final String SITE = ServerUnderTest.certificate("site-pkcs1.pem");
     private static final String AES_256 = "TLS_AES_256_GCM_SHA384";

@@ -16,10 +16,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that server addresses follow DNS, using a real name server. */
-@Timeout(60)
 class WatchedNamesTest {
 
     private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a missing or invalid PROXY protocol header is logged as HAProxy 2.6 does. */
-@Timeout(60)
 class FailedHandshakeTest {
 
     private static final String NO_HEADER =

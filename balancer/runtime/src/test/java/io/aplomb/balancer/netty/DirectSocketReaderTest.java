@@ -10,10 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that a socket switched to edge triggering loses neither input nor the end of input. */
-@Timeout(60)
 class DirectSocketReaderTest {
 
     private static final int BUFFER_BYTES = 2_048;

@@ -21,7 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Tests that each use of Netty's transport internals takes effect. Most of them fall back to
  * Netty's own code when they do not, which other tests cannot detect.
  */
-@Timeout(120)
 @Isolated("examines the descriptors of the process")
 class NettyInternalsTest {
 

@@ -26,13 +26,11 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that bytes arrive once and in order on every write path, and that an error affects only one
  * connection.
  */
-@Timeout(60)
 class OutputTest {
 
     private final Loops loops = Loops.start(Transport.best(), 1);

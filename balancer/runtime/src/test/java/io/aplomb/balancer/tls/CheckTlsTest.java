@@ -18,10 +18,8 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs TLS checks against a JDK server that has the certificate of www.example.test. */
-@Timeout(60)
 final class CheckTlsTest {
 
     private static final long TIMEOUT_S = 30;

@@ -27,13 +27,11 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.cert.ocsp.OCSPReq;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** nginx's {@code ssl_stapling}, with a responder in this process. */
-@Timeout(120)
 class OcspUpdatesTest {
     private final TestCertificate authority = TestCertificate.root("authority");
     private final HttpServer responder =

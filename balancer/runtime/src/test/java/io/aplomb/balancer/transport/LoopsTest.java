@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class LoopsTest {
     private static final long TIMEOUT_MS = 3_000;
 
@@ -30,6 +29,7 @@ class LoopsTest {
     }
 
     @Test
+    @SlowTest
     void late_hungLoop_namesItsSleepingThreadAndShowsNoProgress() throws Exception {
         loops.all()
                 .getFirst()

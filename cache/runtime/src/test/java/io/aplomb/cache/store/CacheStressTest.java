@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.cache.service.CachingProxy;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.Wire;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Concurrent clients on a small cache, with aborts on both sides, purges and reloads. */
 @Isolated("measures the heap")
+@SlowTest
 class CacheStressTest {
     private static final int CLIENTS = 6;
     private static final int ROUNDS = 100;

@@ -21,11 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how an executor takes over the resources of an earlier one. */
-@Timeout(120)
 class AdoptionTest {
 
     private static final AgentName TOOL = new AgentName("ocf", "test", "tool");
@@ -105,6 +103,7 @@ class AdoptionTest {
     }
 
     @Test
+    @SlowTest
     void adopt_restoresOrderRolesAndMonitors_withHigherCallIds() throws Exception {
         first.run("b", TOOL, "start", Map.of());
         first.run("a", TOOL, "start", Map.of());

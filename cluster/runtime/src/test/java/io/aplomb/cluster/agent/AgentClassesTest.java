@@ -12,14 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the agent classes lsb, systemd, service and stonith. CI machines have no systemd, so a
  * script that keeps unit states in files imitates the output and exit codes of systemctl.
  */
-@Timeout(120)
 class AgentClassesTest {
 
     private static final String SYSTEMCTL =

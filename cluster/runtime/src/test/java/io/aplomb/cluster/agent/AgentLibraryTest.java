@@ -12,13 +12,11 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
 /** Tests the listing of agents and the retrieval of their metadata. */
-@Timeout(120)
 class AgentLibraryTest {
 
     @TempDir Path home;

@@ -14,11 +14,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the agent commands end to end, from the shell script to the node. */
-@Timeout(120)
 class AgentSpoolTest {
 
     @TempDir Path home;

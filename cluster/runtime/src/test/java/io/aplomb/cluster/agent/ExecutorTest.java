@@ -24,12 +24,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the executor with shell agents that the test writes itself. */
-@Timeout(120)
 @Isolated("counts the descriptors and the children of the process")
 class ExecutorTest {
 

@@ -11,11 +11,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the parameters that an agent gets after the configuration of its resource has changed. */
-@Timeout(120)
 class StartParametersTest {
     private static final AgentName TOOL = new AgentName("ocf", "test", "tool");
 

@@ -25,11 +25,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code aplomb:Tomcat} with the real Tomcat that the build of examples/progres unpacks. */
-@Timeout(300)
 class TomcatAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "Tomcat");

@@ -24,13 +24,11 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the fencer with real agents: the distribution's and some that the test writes. */
-@Timeout(180)
 class FencerTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;

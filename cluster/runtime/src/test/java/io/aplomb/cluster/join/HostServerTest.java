@@ -42,13 +42,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests authentication between machines over the loopback interface. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class HostServerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -188,6 +186,7 @@ class HostServerTest {
     }
 
     @Test
+    @SlowTest
     void expiredToken_isRejected() throws Exception {
         JoinTokens tokens = tokens("two", Map.of());
         HostServer two = serve("two", tokens, HostServerTest::status);

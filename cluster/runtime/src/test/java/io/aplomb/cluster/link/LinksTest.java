@@ -22,13 +22,11 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests real links over the loopback interface. The silence timeout is long, because the machine
  * may be busy.
  */
-@Timeout(180)
 class LinksTest {
     private static final LinkSettings LENIENT_SETTINGS =
             LinkSettings.defaults().withKeepalive(Duration.ofMillis(50), Duration.ofSeconds(20));

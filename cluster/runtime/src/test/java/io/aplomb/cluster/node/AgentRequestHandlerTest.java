@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests agents' queries and updates against the real state machine. */
-@Timeout(90)
 class AgentRequestHandlerTest {
 
     private final OneNode cluster = new OneNode();

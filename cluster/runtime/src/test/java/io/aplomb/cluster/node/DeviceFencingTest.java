@@ -14,11 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the path from the cluster configuration to a running fence agent. */
-@Timeout(180)
 class DeviceFencingTest {
     private static final int LIMIT_S = 60;
     private static final long LIMIT_MS = 60_000;

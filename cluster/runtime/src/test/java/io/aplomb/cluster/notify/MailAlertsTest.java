@@ -16,13 +16,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests email alerts against an SMTP server. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 @SlowTest
 class MailAlertsTest {

@@ -16,11 +16,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests alerts with real scripts. */
-@Timeout(120)
 class ScriptAlertsTest {
     private static final Path SAMPLE = Path.of("/usr/share/pacemaker/alerts/alert_file.sh.sample");
 

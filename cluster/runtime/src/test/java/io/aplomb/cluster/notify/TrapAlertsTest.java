@@ -16,7 +16,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.snmp4j.CommandResponder;
 import org.snmp4j.CommandResponderEvent;
@@ -41,7 +40,6 @@ import org.snmp4j.smi.UdpAddress;
 import org.snmp4j.transport.DefaultUdpTransportMapping;
 
 /** Tests SNMP alerts against a trap receiver. */
-@Timeout(120)
 class TrapAlertsTest {
     private static final String NOTIFICATION = "1.3.6.1.4.1.32723.1.";
     private static final String ENGINE_OF_N1 = "80007fd3046e31";

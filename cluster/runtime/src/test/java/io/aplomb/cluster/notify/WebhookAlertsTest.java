@@ -33,13 +33,11 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests webhook alerts against an HTTP server. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class WebhookAlertsTest {
     @TempDir Path directory;

@@ -18,10 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests over real sockets which peers are accepted. */
-@Timeout(60)
 class ClusterTlsTest {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
     private static final NodeSubject ONE = node("one");

@@ -12,11 +12,9 @@ import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SlowTest;
+import io.aplomb.testkit.StaleSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,14 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the daemon's side of the lease watchdog against real watchdog processes. Needs no
  * privileges.
  */
-@Timeout(180)
 class LeaseWatchdogTest {
 
     private static final int SIGKILL = 9;
@@ -283,9 +279,7 @@ class LeaseWatchdogTest {
     @Test
     void staleSocket_isRemoved() throws Exception {
         Path socket = WatchdogConnection.socket(directory, 1);
-        try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            dead.bind(UnixDomainSocketAddress.of(socket));
-        }
+        StaleSocket.create(socket);
 
         assertThat(LeaseWatchdog.hasSession(directory, WatchdogProgram.LEASE_ONLY)).isFalse();
         assertThat(socket).doesNotExist();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.databases.server.Health;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,6 +34,7 @@ class AccessCheckTest {
     }
 
     @Test
+    @SlowTest
     void loginThatHangs_isAFault() throws InterruptedException {
         CompletableFuture<Optional<String>> login = new CompletableFuture<>();
         try {
@@ -44,6 +46,7 @@ class AccessCheckTest {
     }
 
     @Test
+    @SlowTest
     void loginInProgress_isSharedOnlyForItsDatabase() throws InterruptedException {
         CompletableFuture<Optional<String>> login = new CompletableFuture<>();
         try {

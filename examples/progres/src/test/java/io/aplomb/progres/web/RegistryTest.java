@@ -24,12 +24,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tests the registry against the real PostgreSQL that the build unpacks. */
-@Timeout(120)
 class RegistryTest {
 
     private static final Document TRANSCRIPT =

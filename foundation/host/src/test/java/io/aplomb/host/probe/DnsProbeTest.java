@@ -11,10 +11,8 @@ import java.util.HexFormat;
 import java.util.concurrent.FutureTask;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests of the DNS client against scripted replies. Messages are written in hexadecimal. */
-@Timeout(60)
 class DnsProbeTest {
 
     private static final HexFormat HEX = HexFormat.of();

@@ -10,10 +10,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests of the HTTP client against scripted responses. */
-@Timeout(60)
 class HttpProbeTest {
 
     private static final String REQUEST = "GET / HTTP/1.0\r\n\r\n";

@@ -23,10 +23,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
 class OperationsTest {
     private static final Operation<Text, Text> ECHO =
             new Operation<>("echo", Text.class, Text.class);

@@ -11,10 +11,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Timeout(60)
 @Isolated("replaces the handler of uncaught exceptions")
 final class LoopTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);

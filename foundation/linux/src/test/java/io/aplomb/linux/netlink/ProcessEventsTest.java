@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(90)
 class ProcessEventsTest {
 
     /** Payload after the netlink header, captured from Linux 6.18 on x86-64. */

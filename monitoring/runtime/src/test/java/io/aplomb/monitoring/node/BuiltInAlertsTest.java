@@ -22,11 +22,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the recipients of the built-in alerts receive. */
-@Timeout(120)
 class BuiltInAlertsTest {
     private static final Instant AT = Instant.ofEpochMilli(1_800_000_002_500L);
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,6 +128,7 @@ whatever they have done stays:
     }
 
     @Test
+    @SlowTest
     void formerFile_afterAKillOrAFailureAtEachKindOfChange_restoresThePlatform() throws Exception {
         String next =
                 EVERYTHING

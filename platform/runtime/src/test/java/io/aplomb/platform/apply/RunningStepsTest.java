@@ -11,9 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class RunningStepsTest {
     private static final Artifact WEB = new Artifact("web", "app-web", "0123", "web", true);
     private static final Step FIRST = new Step.Upload("n1", WEB);

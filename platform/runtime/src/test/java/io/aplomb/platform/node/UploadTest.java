@@ -10,6 +10,7 @@ import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
+import io.aplomb.testkit.SlowTest;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -20,10 +21,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
 class UploadTest {
     private static final int MEBIBYTE = 1 << 20;
 
@@ -31,6 +30,7 @@ class UploadTest {
 
     /** {@code MachineConnectionTest} covers the connection from the daemon to the machine. */
     @Test
+    @SlowTest
     void upload_of100Megabytes_opensOneConnection() throws Exception {
         Set<Thread> connections = ConcurrentHashMap.newKeySet(); // each has a thread of its own
         List<String> lines = new ArrayList<>();

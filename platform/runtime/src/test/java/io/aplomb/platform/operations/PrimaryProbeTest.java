@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.databases.model.Engine;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.SlowTest;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
+@SlowTest
 class PrimaryProbeTest {
     @Test
     void server_hasAFaultOnlyIfItHangsOrHasEnded() throws Exception {

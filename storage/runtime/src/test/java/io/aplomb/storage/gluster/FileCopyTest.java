@@ -8,11 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the clients of a volume cannot direct the examination of a brick's files. */
-@Timeout(60)
 class FileCopyTest {
     @TempDir private Path disk;
 

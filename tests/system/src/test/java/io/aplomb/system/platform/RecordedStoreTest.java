@@ -28,13 +28,13 @@ import io.aplomb.platform.plan.JournalCodec;
 import io.aplomb.system.RunsConcurrently;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ProjectDirectory;
+import io.aplomb.testkit.SlowTest;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -44,10 +44,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that this build reads the store of a platform's witness in the formats of each cluster
  * version. See docs/internals/formats.md.
  */
-@Timeout(300)
 @RunsConcurrently
 @ParameterizedClass
 @CsvSource({"1.0.tar.gz, 2, node1, 1", "version-3.tar.gz, 3, node2, 2"})
+@SlowTest
 class RecordedStoreTest {
     private static final Path STORES =
             ProjectDirectory.root().resolve("tests/system/src/test/stores");

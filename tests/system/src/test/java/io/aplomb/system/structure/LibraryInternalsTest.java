@@ -3,6 +3,7 @@ package io.aplomb.system.structure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.aplomb.testkit.SlowTest;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Enforces docs/internals/library-internals.md: the internals of Netty and of Ratis are each used
  * by one package.
  */
+@SlowTest
 class LibraryInternalsTest {
     private static final String NETTY = "io.aplomb.balancer.netty";
     private static final String RATIS = "io.aplomb.cluster.store.ratis";

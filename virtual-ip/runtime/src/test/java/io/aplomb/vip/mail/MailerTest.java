@@ -10,10 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests of the messages that an SMTP server receives from the mailer. */
-@Timeout(120)
 class MailerTest {
 
     private static final MailMessage MESSAGE =

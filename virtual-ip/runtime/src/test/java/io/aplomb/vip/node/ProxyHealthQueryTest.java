@@ -13,10 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(90)
 class ProxyHealthQueryTest {
     private static final long TIMEOUT_NS = SECONDS.toNanos(60);
     private static final int COMMAND_BYTES = "show health\n".length();

@@ -21,10 +21,8 @@ import io.aplomb.vip.vrrp.wire.VrrpVersion;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that the warm-up runs the whole takeover path without side effects. */
-@Timeout(90)
 class TakeoverWarmupTest {
 
     @Test

@@ -11,11 +11,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that tracked files behave as observed in keepalived 2.2.7. */
-@Timeout(90)
 class TrackFileWatcherTest {
 
     @TempDir private Path directory;

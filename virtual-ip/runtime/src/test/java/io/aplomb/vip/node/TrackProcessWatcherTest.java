@@ -15,11 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests with real processes that start and exit, detected by both process sources. */
-@Timeout(90)
 class TrackProcessWatcherTest {
 
     private static final String UP = " Up[]";

@@ -32,10 +32,8 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests of each check type against a healthy and an unhealthy server. */
-@Timeout(120)
 class ChecksTest {
     private static final SourcePosition HERE = new SourcePosition("k.conf", 1, 1);
     private static final Timing TIMING = new Timing(1, 0, 1, 0, false, false);

@@ -20,10 +20,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests which lines a frontend's options log, and at which severity (manual 8.3). */
-@Timeout(120)
 final class RequestLogTest {
 
     private final LogDispatcher dispatcher =

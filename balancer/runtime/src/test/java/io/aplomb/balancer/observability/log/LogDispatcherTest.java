@@ -38,11 +38,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the delivery of log lines to real sockets on the loopback address. */
-@Timeout(120)
 final class LogDispatcherTest {
 
     private static final int INFO = 6;

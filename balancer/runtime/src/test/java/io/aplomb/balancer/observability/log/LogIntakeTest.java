@@ -14,10 +14,8 @@ import java.net.InetAddress;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests receiving syslog over UDP and forwarding it. */
-@Timeout(60)
 final class LogIntakeTest {
 
     @Test

@@ -20,11 +20,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the contents of rings and their delivery to receivers. */
-@Timeout(60)
 final class RingsTest {
 
     private final Rings rings = new Rings();

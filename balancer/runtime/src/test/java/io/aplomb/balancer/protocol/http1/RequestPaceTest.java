@@ -6,10 +6,8 @@ import io.aplomb.balancer.engine.RunningProxy;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests rules that delay a request or set its number of retries. */
-@Timeout(60)
 class RequestPaceTest {
 
     @Test

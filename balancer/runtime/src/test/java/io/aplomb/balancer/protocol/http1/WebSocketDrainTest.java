@@ -7,6 +7,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.http.Upgrades;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.Wire;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -63,6 +64,7 @@ class WebSocketDrainTest {
     }
 
     @Test
+    @SlowTest
     void maintenance_afterAReload_closesBothSidesInOrder() throws Exception {
         proxy.reload(config + "\n");
         Polling.pause(NOTICE_MS);
@@ -93,6 +95,7 @@ class WebSocketDrainTest {
     }
 
     @Test
+    @SlowTest
     void clientThatDoesNotAnswer_isDisconnected() throws Exception {
         beginMaintenance();
         client.expect(CLOSE);

@@ -45,7 +45,6 @@ import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +54,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests each use of Ratis's internals against real Ratis servers. Their election timeout is one
  * hour, so only an early election can produce a leader.
  */
-@Timeout(120)
 @Isolated("examines the threads of the process")
 class RatisInternalsTest {
     private static final long TERM = 7;

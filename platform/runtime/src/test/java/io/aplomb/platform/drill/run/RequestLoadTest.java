@@ -7,6 +7,7 @@ import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ServiceCheck;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,6 +67,7 @@ class RequestLoadTest {
     }
 
     @Test
+    @SlowTest
     void outage_requestsHang_lastsUntilTheyAreAnswered() throws Exception {
         CompletableFuture<Void> recovery = new CompletableFuture<>();
         HttpServer server = serve(_ -> recovery.join());
@@ -116,6 +118,7 @@ class RequestLoadTest {
     }
 
     @Test
+    @SlowTest
     void steadyClients_waitForNoRequest_andCountALateResponseAsAFailure() throws Exception {
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         HttpServer server = serve(_ -> end.join());
