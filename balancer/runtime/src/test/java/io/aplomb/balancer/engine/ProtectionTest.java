@@ -205,7 +205,7 @@ class ProtectionTest {
     void body_chunkedBeyondTheLimitOfNginx_gets413() throws Exception {
         int other = Ports.free();
         String config =
-                "events {} http { server { listen 127.0.0.1:%d; location / { client_max_body_size 2; proxy_pass http://127.0.0.1:%d; } } }";
+                "error_log /dev/null; events {} http { server { listen 127.0.0.1:%d; location / { client_max_body_size 2; proxy_pass http://127.0.0.1:%d; } } }";
         try (var _ = ServerUnderTest.ofNginx(config.formatted(other, origin.port()));
                 Wire attacker = ScriptedClient.connect(other)) {
             attacker.send(POST + "Transfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n0\r\n\r\n")
