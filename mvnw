@@ -5,7 +5,7 @@
 # `mvn` the machine has (so that mirrors and proxies of its settings.xml apply); without any `mvn`,
 # MVNW_REPOURL names a Maven repository and curl or wget fetches it.
 set -eu
-here=$(cd "$(dirname "$0")" && pwd)
+here=$(CDPATH='' cd "$(dirname "$0")" && pwd)
 version=$(cat "$here/.mvn/maven-version")
 . "$here/build-tools/find-jdk.sh"
 JAVA_HOME=$(find_jdk 25) || exit 1

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Creates the start-up caches of app/target/aplomb.jar, unless they exist. The launcher does this after its own builds.
-home=$(cd "${0%/*}/.." && pwd -P)
+home=$(CDPATH='' cd "${0%/*}/.." && pwd -P)
 . "$home/build-tools/find-jdk.sh"
 . "$home/build-tools/launch.sh"
 . "$home/build-tools/build-jar.sh"
