@@ -8,7 +8,7 @@ set -eu
 here=$(CDPATH='' cd "$(dirname "$0")" && pwd)
 version=$(cat "$here/.mvn/maven-version")
 . "$here/build-tools/find-jdk.sh"
-JAVA_HOME=$(find_jdk 25) || exit 1
+JAVA_HOME=$(find_jdk 25 javac) || exit 1
 export JAVA_HOME
 
 if [ -z "${HOME:-}" ]; then # a cron job or a container may have none; Java takes it from the same place

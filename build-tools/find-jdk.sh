@@ -1,14 +1,15 @@
 # shellcheck shell=sh
-# find_jdk N: prints the home of a JDK of release N or newer: JAVA_HOME, then /usr/lib/jvm, then PATH.
+# find_jdk N [PROGRAM]: prints the home of a JDK of release N or newer: JAVA_HOME, then /usr/lib/jvm, then PATH.
+# It must have PROGRAM, by default java. A build asks for javac, which a JRE lacks.
 # Sourced by ./aplomb and ./mvnw; plain sh, no external command beyond sed and the JDK's own `release` file.
 
 jdk_release() { # HOME -> feature release on standard output, nothing when HOME is not a JDK
-  [ -x "$1/bin/java" ] && [ -r "$1/release" ] || return 0
+  [ -x "$1/bin/$needed" ] && [ -r "$1/release" ] || return 0
   sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release"
 }
 
 find_jdk() {
-  wanted=$1
+  wanted=$1 needed=${2:-java}
   best='' best_release=0
   if [ -n "${JAVA_HOME:-}" ]; then
     release=$(jdk_release "$JAVA_HOME")
@@ -29,6 +30,7 @@ find_jdk() {
   fi
   {
     echo "aplomb: Java $wanted is needed, and was not found in JAVA_HOME, in /usr/lib/jvm or on PATH."
+    [ "$needed" = java ] || echo "        The build needs a JDK, which has $needed. A JRE is not enough."
     echo "        Debian/Ubuntu: apt-get install openjdk-$wanted-jdk    Fedora: dnf install java-$wanted-openjdk-devel"
     echo "        or any JDK $wanted (Temurin for instance), with JAVA_HOME set to its directory."
   } >&2
