@@ -76,6 +76,8 @@
         <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m</test.jvm.options>
         <!-- The options of those modules. With its usual inlining, that compiler takes about as much processor time as it saves. -->
         <test.jvm.optimized>-XX:FreqInlineSize=60 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=6 -XX:+UseParallelGC -Xms1g</test.jvm.optimized>
+        <!-- build-tools/run-tests.sh sets this if /tmp is mounted with noexec. -->
+        <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
         <!-- The profile "coverage" sets this. -->
         <coverage.agent/>
         <!-- For the profile "mutation": the classes to mutate, and the tests to run on them. -->
@@ -601,7 +603,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>${maven-surefire-plugin.version}</version>
                 <configuration>
-                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages -Djdk.virtualThreadScheduler.parallelism=32 ${test.jvm.options} @{coverage.agent}</argLine>
+                    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseCompactObjectHeaders -XX:+UseTransparentHugePages -Djdk.virtualThreadScheduler.parallelism=32 "-Djava.io.tmpdir=${test.tmpdir}" ${test.jvm.options} @{coverage.agent}</argLine>
                     <systemPropertyVariables>
                         <aplomb.systemTests>${aplomb.systemTests}</aplomb.systemTests>
                         <aplomb.full>${aplomb.full}</aplomb.full>

@@ -6,6 +6,31 @@ set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
 maven=$1
 shift
+
+# allows_programs DIRECTORY: succeeds if it is writable and not mounted with noexec.
+allows_programs() {
+  probe=$(mktemp "$1/aplomb.XXXXXX" 2>/dev/null) || return 1
+  chmod u+x "$probe" && [ -x "$probe" ] && allowed=0 || allowed=1
+  rm -f "$probe"
+  return "$allowed"
+}
+
+# The tests run scripts and load Netty's native library from their temporary directory.
+if ! allows_programs /tmp; then
+  if allows_programs /var/tmp; then parent=/var/tmp
+  elif allows_programs "$HOME"; then parent=$HOME
+  else
+    echo "mvnw: the tests need a writable directory that is not mounted with noexec: /tmp, /var/tmp or $HOME." >&2
+    exit 1
+  fi
+  temporary=$(mktemp -d "$parent/aplomb.XXXXXX")
+  trap 'rm -rf "$temporary"' EXIT
+  trap 'exit 130' INT TERM HUP
+  chmod 755 "$temporary" # some tests change the user
+  echo "mvnw: /tmp cannot hold programs, so the tests use $temporary"
+  set -- "-Dtest.tmpdir=$temporary" "$@"
+fi
+
 began=$(date +%s)
 # Surefire copies this property into each report, which distinguishes them from those of earlier and concurrent runs.
 run=$began-$$
