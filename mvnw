@@ -15,6 +15,8 @@ if [ -z "${HOME:-}" ]; then # a cron job or a container may have none; Java take
   HOME=$(getent passwd "$(id -u)" | cut -d: -f6)
   export HOME
 fi
+# Without a locale, or with one that is not installed, Java cannot open a path that has a letter outside ASCII.
+if [ "$(locale charmap 2>/dev/null)" = ANSI_X3.4-1968 ]; then export LC_ALL=C.UTF-8; fi
 dists=${MAVEN_USER_HOME:-${HOME}/.m2}/wrapper/dists/aplomb
 maven=$dists/apache-maven-$version
 if [ ! -x "$maven/bin/mvn" ]; then
