@@ -630,6 +630,8 @@
                             junit.jupiter.execution.parallel.mode.classes.default = ${test.classes.mode}
                             junit.jupiter.execution.parallel.config.dynamic.factor = ${test.threads.factor}
                             junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
+                            junit.jupiter.extensions.autodetection.enabled = true
+                            junit.jupiter.extensions.autodetection.include = io.aplomb.*
                             junit.jupiter.execution.timeout.default = ${test.timeout}
                             junit.jupiter.execution.timeout.thread.mode.default = ${test.timeout.threads}
                         </configurationParameters>

@@ -1,8 +1,8 @@
-# Summarizes Surefire's XML reports of one run, for run-tests.sh, which sets run, maven_status and seconds.
+# Summarizes Surefire's XML reports of one run, for run-tests.sh, which sets run, maven_status, recorded_failures and seconds.
 # Exits with 1 unless the run has passed.
 
 BEGIN {
-  # On two idle cores, no class of the quick tier takes half as long, although classes overlap.
+  # Classes overlap, so a class takes several times as long as it would alone.
   SLOW_SECONDS = 30
   SLOWEST_CLASSES = 20
 }
@@ -52,6 +52,7 @@ function print_slowest(title, minimum,    printed, class, slowest) {
 }
 
 END {
+  if (failed < recorded_failures + 0) failed = recorded_failures + 0
   if (is_full) print_slowest("The slowest classes, which overlap:", 10)
   else print_slowest("Too slow for the quick tier, unless this machine is busy (see @SlowTest in CONTRIBUTING.md):", SLOW_SECONDS)
   if (skipped) print "\nSkipped tests, by reason:"

@@ -27,7 +27,9 @@ public enum SeedFiles {
             return ProjectDirectory.root().resolve("tests/seeds");
         }
         Path directory = ProjectDirectory.root().resolveSibling("shared/seed-configs");
-        assumeTrue(Files.isDirectory(directory), "no optional corpus in " + directory);
+        assumeTrue(
+                Files.isDirectory(directory),
+                "an optional corpus, which is not part of the repository, is missing");
         return directory;
     }
 

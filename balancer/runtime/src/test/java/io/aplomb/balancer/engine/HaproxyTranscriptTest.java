@@ -1,5 +1,6 @@
 package io.aplomb.balancer.engine;
 
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
+    @SlowTest
     Stream<DynamicTest> traffic_messagesAndLogLines_areHaproxys() throws IOException {
         return tests("http.txt");
     }
@@ -59,6 +61,7 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
+    @SlowTest
     Stream<DynamicTest> http2_framesAndLogLines_areHaproxys() throws IOException {
         return tests("http2.txt");
     }
@@ -69,6 +72,7 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
+    @SlowTest
     Stream<DynamicTest> scenarios_ofSeveralFeatures_areHaproxys() throws IOException {
         return tests("scenarios.txt");
     }

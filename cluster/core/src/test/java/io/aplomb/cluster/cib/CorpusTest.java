@@ -18,7 +18,9 @@ final class CorpusTest {
 
     private static List<Path> states() throws IOException {
         Path directory = ProjectDirectory.root().resolveSibling("shared/golden/pacemaker/xml");
-        assumeTrue(Files.exists(directory), "no optional corpus in " + directory);
+        assumeTrue(
+                Files.exists(directory),
+                "an optional corpus, which is not part of the repository, is missing");
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
         }

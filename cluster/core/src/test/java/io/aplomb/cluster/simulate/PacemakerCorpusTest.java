@@ -31,7 +31,9 @@ class PacemakerCorpusTest {
     @Test
     void decisions_ofTheCorpus_areThoseOfPacemaker() throws IOException {
         Path directory = corpus();
-        assumeTrue(Files.exists(directory), "no optional corpus in " + directory);
+        assumeTrue(
+                Files.exists(directory),
+                "an optional corpus, which is not part of the repository, is missing");
         List<String> different = new ArrayList<>();
         int exact = 0;
         for (Path file : states(directory)) {
