@@ -120,6 +120,7 @@ progress() { # REASON [TIME]
 # train_caches HOME JAVA_HOME JAR: creates the start-up caches (JEP 483, JEP 514) beside the jar, unless they exist, and removes
 # those of earlier jars. The logs are in the directory "training". A cache that cannot be created is omitted.
 train_caches() (
+  export LC_ALL=C.UTF-8 # as in launch
   lock "${3%/*}/training.lock"
   caches=$(cache_directory "$3")
   [ ! -d "$caches" ] || return 0
