@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Diagnoses machines. Each machine examines itself and returns a {@link Report} in the requested
@@ -30,6 +31,14 @@ import java.util.Optional;
  */
 public final class Doctor {
     private static final Gson GSON = new Gson();
+
+    /** The errors that the verdict on the status finds by itself, and sooner. */
+    private static final Set<String> IN_VERDICT =
+            Set.of(
+                    Problem.CERTIFICATE_EXPIRED.id(),
+                    Problem.DATABASE_NO_PRIMARY.id(),
+                    Problem.VOLUME_FAILING.id(),
+                    Problem.TWO_NODES.id());
 
     private final FactGatherer gatherer;
     private final DoctorMessages messages;
@@ -71,6 +80,18 @@ public final class Doctor {
     /** Returns this machine's report as one line of JSON. */
     String report(ClusterFacts data) {
         return GSON.toJson(examine(data));
+    }
+
+    List<String> errors(ClusterFacts data) {
+        return errors(examine(data).findings());
+    }
+
+    static List<String> errors(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> rank(finding) == Problem.Severity.ERROR.ordinal())
+                .filter(finding -> !IN_VERDICT.contains(finding.id()))
+                .map(Finding::title)
+                .toList();
     }
 
     private Report examine(ClusterFacts data) {

@@ -50,6 +50,14 @@ public final class LocalDiagnostics {
     }
 
     /**
+     * Examines this machine, and returns the titles of its errors in English, without those that
+     * the verdict on the status finds by itself.
+     */
+    public List<String> errors() {
+        return new Doctor(gatherer, false).errors(ClusterFacts.of(environment));
+    }
+
+    /**
      * Converts the machines' responses to the JSON array that {@code aplomb doctor --json} prints,
      * for the console's viewers. They may not read configurations, so the parsers' messages are
      * withheld.

@@ -72,7 +72,8 @@ final class FakeProxies {
                         frontend(machine, "www", "http", 900, atS),
                         frontend(machine, "smtp", "tcp", 12, atS)),
                 backends,
-                List.of(cache(atS)));
+                List.of(cache(atS)),
+                List.of());
     }
 
     /** Returns a cache that answers 90 % of its lookups. */

@@ -1,5 +1,6 @@
 package io.aplomb.daemon.capability;
 
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
@@ -59,7 +60,8 @@ record SiteService(Sites sites, Databases databases) implements DaemonService {
                         daemon.state(),
                         daemon.pooled(),
                         databases::killIfWritable,
-                        daemon.documents()::replace));
+                        daemon.documents()::replace,
+                        () -> PlatformVerdict.of(daemon.snapshots().take())));
     }
 
     @Override

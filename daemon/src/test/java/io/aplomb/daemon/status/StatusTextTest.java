@@ -35,6 +35,7 @@ class StatusTextTest {
                         List.of(
                                 new ProxyStatus.BackendStatus(
                                         "app", "http", "DOWN", 0, 0, traffic, List.of(server), 0)),
+                        List.of(),
                         List.of());
         return new MachineStatus(
                 name,

@@ -2,6 +2,7 @@ package io.aplomb.balancer.engine;
 
 import static io.aplomb.base.time.TimeUnits.NS_PER_MS;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.balancer.admin.CommandSession;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.admin.dynamic.SavedStates;
@@ -219,6 +220,11 @@ public final class ProxyServer {
     /** Returns a snapshot of all statistics. */
     public StatsSnapshot statistics() {
         return services.reader().read(engine.proxies());
+    }
+
+    /** Returns the loaded certificates that expire first. */
+    public List<CertificateStatus> certificates() {
+        return services.tls().firstToExpire();
     }
 
     /**

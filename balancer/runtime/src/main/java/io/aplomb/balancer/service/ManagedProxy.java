@@ -47,7 +47,10 @@ final class ManagedProxy implements ManagedService {
                 configuration,
                 List.of(
                         ProxyStatusMapper.of(
-                                server.statistics(), configuration, server.engine().proxies())),
+                                server.statistics(),
+                                configuration,
+                                server.engine().proxies(),
+                                server.certificates())),
                 List.of(),
                 List.of());
     }

@@ -2,6 +2,7 @@ package io.aplomb.balancer.service;
 
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.platform.ProxyStatus.FrontendStatus;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
@@ -32,7 +33,10 @@ final class ProxyStatusMapper {
      * @param proxies the source of the figures that HAProxy's statistics do not have
      */
     static ProxyStatus of(
-            StatsSnapshot snapshot, List<String> configuration, RunningProxies proxies) {
+            StatsSnapshot snapshot,
+            List<String> configuration,
+            RunningProxies proxies,
+            List<CertificateStatus> certificates) {
         List<FrontendStatus> frontends = new ArrayList<>();
         List<BackendStatus> backends = new ArrayList<>();
         for (ProxyRows rows : snapshot.proxies()) {
@@ -53,7 +57,8 @@ final class ProxyStatusMapper {
                 number(snapshot, InfoField.MAXCONN),
                 frontends,
                 backends,
-                proxies.caches().statuses());
+                proxies.caches().statuses(),
+                certificates);
     }
 
     private static long number(StatsSnapshot snapshot, InfoField field) {

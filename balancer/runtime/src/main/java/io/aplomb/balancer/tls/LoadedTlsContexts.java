@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.CertificateSearch;
@@ -31,6 +32,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,9 @@ public final class LoadedTlsContexts implements TlsContexts {
     /** Valid SNI names, which exclude addresses and ports (RFC 6066 section 3). */
     private static final Pattern HOST_NAME =
             Pattern.compile("(?![0-9.]+$)[^\\s:\\P{ASCII}\\p{Cntrl}]{1,255}");
+
+    /** Keeps the status of a balancer with thousands of certificates small. */
+    private static final int MAX_REPORTED = 10;
 
     private final Map<TlsServer, ListenerCertificates> ofBinds = new ConcurrentHashMap<>();
     private final Map<TlsClient, GcManagedTlsContext> ofServers = new ConcurrentHashMap<>();
@@ -464,6 +469,23 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
         X509Certificate own = bundle.certificates().getFirst();
         return new Validity(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+    }
+
+    /** Returns the loaded certificates that expire first. */
+    public List<CertificateStatus> firstToExpire() {
+        List<CertificateStatus> all = new ArrayList<>();
+        for (Map.Entry<String, PemBundle> file : files.certificates().entrySet()) {
+            if (!file.getValue().certificates().isEmpty()) {
+                X509Certificate own = file.getValue().certificates().getFirst();
+                all.add(
+                        new CertificateStatus(
+                                file.getKey(),
+                                own.getNotBefore().toInstant().toEpochMilli(),
+                                own.getNotAfter().toInstant().toEpochMilli()));
+            }
+        }
+        all.sort(Comparator.comparingLong(CertificateStatus::untilMs));
+        return all.subList(0, Math.min(all.size(), MAX_REPORTED));
     }
 
     /** Returns whether the file's certificate covers all the given names. */

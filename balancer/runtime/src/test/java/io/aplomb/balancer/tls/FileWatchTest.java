@@ -2,6 +2,7 @@ package io.aplomb.balancer.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -64,6 +65,10 @@ class FileWatchTest {
         watched.pollTwice();
         assertThat(watched.contexts().files().certificates())
                 .containsOnlyKeys(directory + "/a.pem", directory + "/b.pem");
+        assertThat(watched.contexts().firstToExpire())
+                .allMatch(certificate -> certificate.fromMs() < certificate.untilMs())
+                .map(CertificateStatus::file)
+                .containsExactlyInAnyOrder(directory + "/a.pem", directory + "/b.pem");
         assertThat(watched.presentedName()).isEqualTo(OTHER);
     }
 

@@ -143,6 +143,7 @@ public record ClusterOverview(
      * @param nodes the nodes it runs on
      * @param managed whether the cluster starts and stops it
      * @param trouble the last failure, or why it is not running; empty if neither applies
+     * @param hardError whether the last failure is one that a retry on the same node cannot correct
      */
     public record ResourceStatus(
             String id,
@@ -151,12 +152,25 @@ public record ClusterOverview(
             String role,
             List<String> nodes,
             boolean managed,
-            String trouble) {
+            String trouble,
+            boolean hardError) {
         /** The trouble of a resource that an administrator has stopped. */
         public static final String DISABLED = "it is disabled";
 
         public ResourceStatus {
             nodes = List.copyOf(nodes);
+        }
+
+        /** Creates the status of a resource without a hard error. */
+        public ResourceStatus(
+                String id,
+                String agent,
+                String group,
+                String role,
+                List<String> nodes,
+                boolean managed,
+                String trouble) {
+            this(id, agent, group, role, nodes, managed, trouble, false);
         }
     }
 }

@@ -10,6 +10,7 @@ import java.util.Objects;
  * @param uptimeS the uptime in seconds
  * @param connections the number of open connections
  * @param connectionLimit the process-wide connection limit
+ * @param certificates those of its certificates that expire first
  */
 public record ProxyStatus(
         long processId,
@@ -19,7 +20,8 @@ public record ProxyStatus(
         long connectionLimit,
         List<FrontendStatus> frontends,
         List<BackendStatus> backends,
-        List<CacheStatus> caches) {
+        List<CacheStatus> caches,
+        List<CertificateStatus> certificates) {
 
     /** The attribute that a cluster node has while the balancer of its haproxy.cfg serves. */
     public static final String NODE_ATTRIBUTE = "#balancer";
@@ -28,9 +30,13 @@ public record ProxyStatus(
         configuration = List.copyOf(configuration);
         frontends = List.copyOf(frontends);
         backends = List.copyOf(backends);
-        // An older version does not send it.
+        // An older version does not send these.
         caches = List.copyOf(Objects.requireNonNullElse(caches, List.of()));
+        certificates = List.copyOf(Objects.requireNonNullElse(certificates, List.of()));
     }
+
+    /** A loaded certificate, with its period of validity in epoch milliseconds. */
+    public record CertificateStatus(String file, long fromMs, long untilMs) {}
 
     /**
      * Status of a cache. The counters start when the cache is created.

@@ -48,7 +48,8 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
     }
 
     private void addOutage(Problems problems, ProblemKind kind) {
-        Problems.Entry outage = problems.add(Impact.OUTAGE, kind, application.name());
+        Problems.Entry outage =
+                problems.add(Impact.OUTAGE, kind, application.name()).onMachines(machines());
         application.instances().forEach(instance -> outage.explainsResource(instance.resource()));
     }
 
@@ -56,28 +57,28 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
         String name = application.name();
         String id = instance.resource();
         if (facts.nodesOf(id).isEmpty()) {
-            return problems.add(Impact.WARNING, ProblemKind.INSTANCE_STOPPED, name, id);
+            return problems.add(Impact.WARNING, ProblemKind.INSTANCE_STOPPED, id, name);
         }
         for (View view : views(instance)) {
             if (view.state() == ServerState.DOWN && view.server().isEjected()) {
                 return problems.add(
                         Impact.WARNING,
                         ProblemKind.INSTANCE_REMOVED,
-                        name,
                         id,
+                        name,
                         view.server().ejection());
             }
             if (view.state() == ServerState.DOWN) {
                 return problems.add(
                         Impact.WARNING,
                         ProblemKind.INSTANCE_UNHEALTHY,
-                        name,
                         id,
+                        name,
                         view.balancer(),
                         view.server().check());
             }
             if (view.state() == ServerState.DRAINED) {
-                return problems.add(Impact.WARNING, ProblemKind.INSTANCE_DRAINED, name, id);
+                return problems.add(Impact.WARNING, ProblemKind.INSTANCE_DRAINED, id, name);
             }
         }
         return null;
@@ -114,9 +115,11 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
 
     /** Returns whether the application can run on more than one machine. */
     boolean hasSeveralMachines() {
-        List<String> machines =
-                application.instances().stream().map(ServedInstance::machine).distinct().toList();
-        return machines.size() > 1 || machines.contains("");
+        return machines().size() > 1 || machines().contains("");
+    }
+
+    private List<String> machines() {
+        return application.instances().stream().map(ServedInstance::machine).distinct().toList();
     }
 
     PartSummary summary() {

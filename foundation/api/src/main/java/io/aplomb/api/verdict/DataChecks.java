@@ -5,6 +5,7 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MirrorStatus;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
@@ -66,15 +67,10 @@ record DataChecks(Facts facts, Problems problems) {
         return parts;
     }
 
-    /** Returns whether each database and each volume has a second complete copy. */
+    /** Returns whether each database has a second copy. */
     boolean hasSecondCopies() {
         return facts.cluster().databases().stream()
-                        .allMatch(database -> database.members().size() > 1)
-                && facts.cluster().volumes().stream()
-                        .allMatch(
-                                volume ->
-                                        volume.state() == VolumeState.HEALTHY
-                                                || volume.state() == VolumeState.UNMANAGED);
+                .allMatch(database -> database.members().size() > 1);
     }
 
     private void warn(ProblemKind kind, String name, List<String> texts) {
@@ -84,13 +80,16 @@ record DataChecks(Facts facts, Problems problems) {
     private PartSummary check(DatabaseStatus database) {
         String name = database.name();
         boolean down = addOutage(database);
+        List<DatabaseMember> absent = absentMembers(database);
         if (database.paused()) {
             problems.add(Impact.NOTICE, ProblemKind.DATABASE_PAUSED, name);
         } else if (database.hasPrimary()
                 && database.members().size() > 1
                 && !database.protectedByReplica()) {
             problems.add(Impact.WARNING, ProblemKind.DATABASE_ALONE, name)
-                    .onMachines(database.members().stream().map(DatabaseMember::node).toList())
+                    .onMachines(
+                            (absent.isEmpty() ? database.members() : absent)
+                                    .stream().map(DatabaseMember::node).toList())
                     .explainsResource(name);
         }
 
@@ -109,8 +108,33 @@ record DataChecks(Facts facts, Problems problems) {
             boolean primary = database.hasPrimary() && member.node().equals(database.primary());
             detail.add(member.node() + " " + (primary ? "primary" : member.state().toString()));
         }
+        for (DatabaseMember member : absent) {
+            Impact impact = member.state() == MemberState.STOPPED ? Impact.WARNING : Impact.NOTICE;
+            problems.add(
+                            impact,
+                            ProblemKind.DATABASE_MEMBER_STATE,
+                            name,
+                            member.node(),
+                            member.state())
+                    .onMachines(List.of(member.node()))
+                    .ofResource(name);
+        }
         return new PartSummary(
                 "database", name, down ? "down" : database.phase().toString(), detail.toString());
+    }
+
+    /** Returns the replicas that are not streaming, and a primary that is handing over. */
+    private static List<DatabaseMember> absentMembers(DatabaseStatus database) {
+        if (!database.hasPrimary() && !database.isPassive()) {
+            return List.of();
+        }
+        return database.members().stream()
+                .filter(
+                        member ->
+                                member.node().equals(database.primary())
+                                        ? member.state() == MemberState.SWITCHING_OVER
+                                        : member.state() != MemberState.STREAMING)
+                .toList();
     }
 
     private boolean addOutage(DatabaseStatus database) {
@@ -163,6 +187,15 @@ record DataChecks(Facts facts, Problems problems) {
             if (MISSING_COPY.contains(problem.kind())) {
                 entry.onMachines(volume.bricks().stream().map(BrickStatus::node).toList());
             }
+        }
+        if (volume.state() != VolumeState.HEALTHY && volume.state() != VolumeState.UNMANAGED) {
+            problems.add(Impact.NOTICE, ProblemKind.VOLUME_STATE, name, volume.state())
+                    .onMachines(
+                            volume.bricks().stream()
+                                    .filter(brick -> brick.state() != CopyState.ONLINE)
+                                    .map(BrickStatus::node)
+                                    .distinct()
+                                    .toList());
         }
         String use =
                 freeShare.isEmpty()

@@ -7,15 +7,24 @@ import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.platform.ProxyStatus.FrontendStatus;
 import io.aplomb.api.verdict.PlatformProblem.Impact;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The checks of the cluster, the machines, their addresses and their balancer processes. */
 record MachineChecks(Facts facts, Problems problems) {
     /** The share of its connection limit from which a balancer is reported. */
     private static final double NEARLY_FULL = 0.8;
+
+    /** Automatic renewal begins with a third of a certificate's lifetime left, and comes first. */
+    private static final int LIFETIME_SHARE = 4;
+
+    private static final long MAX_NOTICE_MS = Duration.ofDays(21).toMillis();
 
     void run() {
         ClusterOverview cluster = facts.cluster();
@@ -94,7 +103,11 @@ record MachineChecks(Facts facts, Problems problems) {
                 .forEach(
                         process ->
                                 problems.add(
-                                        Impact.WARNING, ProblemKind.PROCESS_DEAD, name, process));
+                                                Impact.WARNING,
+                                                ProblemKind.PROCESS_DEAD,
+                                                name,
+                                                process)
+                                        .onMachines(List.of(name)));
         machine.problems()
                 .forEach(text -> problems.add(Impact.WARNING, ProblemKind.DAEMON, name, text));
         for (ProxyStatus proxy : machine.proxies()) {
@@ -107,6 +120,7 @@ record MachineChecks(Facts facts, Problems problems) {
                         proxy.connections(),
                         proxy.connectionLimit());
             }
+            proxy.certificates().forEach(certificate -> checkCertificate(name, certificate));
             for (FrontendStatus frontend : proxy.frontends()) {
                 if (frontend.status().equals("FULL")) {
                     problems.add(
@@ -116,6 +130,22 @@ record MachineChecks(Facts facts, Problems problems) {
                             Impact.NOTICE, ProblemKind.FRONTEND_STOPPED, name, frontend.name());
                 }
             }
+        }
+    }
+
+    private void checkCertificate(String machine, CertificateStatus certificate) {
+        long leftMs = certificate.untilMs() - facts.snapshot().atMs();
+        long lifetimeMs = certificate.untilMs() - certificate.fromMs();
+        Instant until = Instant.ofEpochMilli(certificate.untilMs());
+        if (leftMs < 0) {
+            Set<String> holders = facts.addressHolders();
+            boolean hasClients = holders.isEmpty() || holders.contains(machine);
+            Impact impact = hasClients ? facts.essential() : Impact.WARNING;
+            problems.add(
+                    impact, ProblemKind.CERTIFICATE_EXPIRED, certificate.file(), machine, until);
+        } else if (leftMs < Math.min(MAX_NOTICE_MS, lifetimeMs / LIFETIME_SHARE)) {
+            problems.add(
+                    Impact.WARNING, ProblemKind.CERTIFICATE_EXPIRES, certificate.file(), until);
         }
     }
 

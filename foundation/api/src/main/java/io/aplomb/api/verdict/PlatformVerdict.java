@@ -104,6 +104,29 @@ public record PlatformVerdict(
                 parts);
     }
 
+    /** Returns all problems, each followed by its consequences. */
+    public List<PlatformProblem> allProblems() {
+        List<PlatformProblem> all = new ArrayList<>();
+        for (PlatformProblem problem : problems) {
+            all.add(problem);
+            all.addAll(problem.related());
+        }
+        return all;
+    }
+
+    /**
+     * Returns the problems that stop clients, or that take a part or a failover out of service. A
+     * platform without any is complete, even if its file asks for no redundancy.
+     */
+    public List<PlatformProblem> shortfalls() {
+        return allProblems().stream()
+                .filter(
+                        problem ->
+                                problem.impact() == Impact.OUTAGE
+                                        || problem.kind().reducesRedundancy())
+                .toList();
+    }
+
     private static boolean hasSpareMachines(Facts facts) {
         int nodes = facts.cluster().nodes().size();
         for (ServedApplication application : facts.service().applications()) {

@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The kinds of {@link PlatformProblem}. Their texts are in this package's messages. */
+/**
+ * The kinds of {@link PlatformProblem}. Their texts are in this package's messages. A kind that
+ * reduces the redundancy is one of the {@link PlatformVerdict#shortfalls}: {@code apply} waits for
+ * its end, and {@code drill} and {@code maintain} do not begin while it lasts.
+ */
 public enum ProblemKind implements StatusValue {
     NO_QUORUM(true, "aplomb doctor"),
     CLUSTER(true, "aplomb pcs status"),
@@ -26,15 +30,17 @@ public enum ProblemKind implements StatusValue {
     BALANCER_FULL(false, "aplomb status --full"),
     FRONTEND_FULL(false, "aplomb status --full"),
     FRONTEND_STOPPED(false, "aplomb logs %s"),
+    CERTIFICATE_EXPIRED(true, "aplomb doctor"),
+    CERTIFICATE_EXPIRES(false, "aplomb doctor"),
     ADDRESS_MISSING(true, "aplomb logs"),
     ADDRESS_DUPLICATED(true, "aplomb doctor"),
     ADDRESS_FAULT(true, "aplomb doctor"),
     APPLICATION_DOWN(true, "aplomb app logs %s"),
     REQUESTS_FAIL(true, "aplomb app logs %s"),
     APPLICATION_MAINTENANCE(false, "aplomb app maintenance %s off"),
-    INSTANCE_STOPPED(true, "aplomb app logs %s"),
-    INSTANCE_UNHEALTHY(true, "aplomb app logs %s"),
-    INSTANCE_REMOVED(true, "aplomb app logs %s"),
+    INSTANCE_STOPPED(true, "aplomb app logs %2$s"),
+    INSTANCE_UNHEALTHY(true, "aplomb app logs %2$s"),
+    INSTANCE_REMOVED(true, "aplomb app logs %2$s"),
     INSTANCE_DRAINED(true, "aplomb plan"),
     BACKEND_DOWN(true, "aplomb status --full"),
     SERVER_DOWN(true, "aplomb status --full"),
@@ -46,8 +52,10 @@ public enum ProblemKind implements StatusValue {
     DATABASE_WRITES(true, "aplomb db status %s"),
     DATABASE_PAUSED(true, "aplomb db resume %s"),
     DATABASE_ALONE(true, "aplomb db explain %s"),
+    DATABASE_MEMBER_STATE(true, "aplomb db explain %s"),
     DATABASE_MEMBER(false, "aplomb db explain %s"),
     VOLUME(false, "aplomb volume status %s"),
+    VOLUME_STATE(true, "aplomb volume status %s"),
     VOLUME_FULL(false, "aplomb volume status %s"),
     MIRROR(false, "aplomb mirror status %s"),
     BACKUP(false, "aplomb backup status %s"),

@@ -24,6 +24,7 @@ final class Problems {
         private final Impact impact;
         private final ProblemKind kind;
         private final List<String> values;
+        private String machine = "";
         private @Nullable Entry cause;
 
         private Entry(Impact impact, ProblemKind kind, List<String> values) {
@@ -42,15 +43,25 @@ final class Problems {
             byResource.putIfAbsent(resource, this);
         }
 
-        /** Makes this a consequence, if one of the machines is out of service. */
+        /**
+         * Names the machines that the problem concerns, and makes it a consequence if one of them
+         * is out of service.
+         */
         Entry onMachines(List<String> machines) {
-            machines.forEach(machine -> follow(byMachine.get(machine)));
+            if (machines.size() == 1) {
+                machine = machines.getFirst();
+            }
+            machines.forEach(name -> follow(byMachine.get(name)));
             return this;
         }
 
         /** Makes this a consequence, if another problem explains the resource. */
         Entry ofResource(String resource) {
-            follow(byResource.get(resource));
+            Entry other = byResource.get(resource);
+            if (other != null && machine.isEmpty()) {
+                machine = other.machine;
+            }
+            follow(other);
             return this;
         }
 
@@ -65,7 +76,13 @@ final class Problems {
 
         private PlatformProblem toProblem() {
             return new PlatformProblem(
-                    impact, kind, values, kind.text(values), kind.command(values), causedBy(this));
+                    impact,
+                    kind,
+                    values,
+                    machine,
+                    kind.text(values),
+                    kind.command(values),
+                    causedBy(this));
         }
     }
 

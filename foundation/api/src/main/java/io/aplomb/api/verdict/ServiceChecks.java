@@ -167,13 +167,18 @@ record ServiceChecks(Facts facts, Problems problems) {
     }
 
     /**
-     * Returns the machine of a server named MACHINE or MACHINE-PORT if it is lost, or else an empty
-     * text.
+     * Returns the machine of a server named MACHINE or MACHINE-PORT if it is lost or being
+     * maintained, or else an empty text.
      */
     private String lostMachine(ServerStatus server) {
         List<String> names = List.of(server.name(), server.name().replaceFirst("-\\d+$", ""));
         return facts.snapshot().machines().stream()
-                .filter(machine -> !machine.reachable() || facts.isLost(machine.name()))
+                .filter(
+                        machine ->
+                                !machine.reachable()
+                                        || facts.isLost(machine.name())
+                                        || machine.name()
+                                                .equals(facts.service().maintainedMachine()))
                 .map(MachineStatus::name)
                 .filter(names::contains)
                 .findFirst()

@@ -60,8 +60,19 @@ public final class AlarmPolicy {
     private final Map<Condition, Integer> absentRounds = new HashMap<>();
     private int databaseRounds;
     private long completedRounds;
-    private boolean recovers;
-    private boolean followsOutage;
+    private Join join = Join.NONE;
+
+    /** The node that has joined shortly before or during a leader's first rounds. */
+    public enum Join {
+        NONE,
+        /** It may have restored the majority, so an outage needs fewer rounds. */
+        OTHER_NODE,
+        /**
+         * The cluster has just regained its majority. A database or an application that is down in
+         * the first round has been down for long, and needs no confirmation.
+         */
+        LEADER
+    }
 
     private record Condition(Alarm.Kind kind, String subject) {
         static Condition of(Alarm alarm) {
@@ -81,20 +92,11 @@ public final class AlarmPolicy {
         }
     }
 
-    /**
-     * Records that the cluster has just regained its majority. A database or an application that is
-     * down in the first round has then been down for long, and needs no confirmation.
-     */
-    public void majorityRegained() {
-        followsOutage = completedRounds == 0;
-    }
-
-    /**
-     * Records that a node has just joined. In a leader's first rounds, it may have restored the
-     * majority.
-     */
-    public void nodeJoined() {
-        recovers = true;
+    /** Records that a node has just joined. */
+    public void joined(Join node) {
+        if (node.compareTo(join) > 0) {
+            join = node;
+        }
     }
 
     /**
@@ -132,11 +134,11 @@ public final class AlarmPolicy {
         if (overdue) {
             cause.ifPresent(condition -> presentRounds.put(condition, RAISE_ROUNDS));
         }
-        followsOutage = false;
-        List<PlatformProblem> all = new ArrayList<>(verdict.problems());
-        verdict.problems().forEach(problem -> all.addAll(problem.related()));
         List<Alarm> alarms =
-                end(known.alarms(), conditions(all, service).keySet(), snapshot.atMs());
+                end(
+                        known.alarms(),
+                        conditions(verdict.allProblems(), service).keySet(),
+                        snapshot.atMs());
         raise(alarms, present, service, snapshot.atMs());
         boolean suspect =
                 cause.isPresent()
@@ -148,7 +150,9 @@ public final class AlarmPolicy {
     }
 
     private int neededOutageRounds(ServiceOverview service) {
-        return recovers && completedRounds < RAISE_ROUNDS && service.maintainedMachine().isEmpty()
+        return join != Join.NONE
+                        && completedRounds < RAISE_ROUNDS
+                        && service.maintainedMachine().isEmpty()
                 ? RECOVERY_RAISE_ROUNDS
                 : RAISE_ROUNDS;
     }
@@ -199,7 +203,8 @@ public final class AlarmPolicy {
 
     /** A measured fault has already lasted for some rounds when it appears in the verdict. */
     private void count(Condition condition, PlatformProblem problem) {
-        if (followsOutage
+        if (join == Join.LEADER
+                && completedRounds == 0
                 && Set.of(ProblemKind.DATABASE_DOWN, ProblemKind.APPLICATION_DOWN)
                         .contains(problem.kind())) {
             presentRounds.put(condition, RAISE_ROUNDS);
@@ -224,44 +229,83 @@ public final class AlarmPolicy {
         Map<Condition, PlatformProblem> found =
                 new TreeMap<>(
                         Comparator.comparing(Condition::kind).thenComparing(Condition::subject));
-        List<String> unreleased =
-                service.applications().stream()
-                        .filter(application -> !application.released())
-                        .map(ServedApplication::name)
-                        .toList();
-        if (unreleased.size() == service.applications().size()) {
+        if (service.applications().stream().noneMatch(ServedApplication::released)) {
             return found;
         }
         for (PlatformProblem problem : problems) {
-            Condition condition = condition(problem);
-            boolean expected =
-                    problem.values().stream()
-                            .limit(1)
-                            .map(name -> name.replaceFirst("\\.static$", ""))
-                            .noneMatch(unreleased::contains);
-            if (condition != null
-                    && expected
-                    && condition.kind().isOutage() == (problem.impact() == Impact.OUTAGE)) {
-                found.putIfAbsent(condition, problem);
+            Alarm.Kind kind = alarmFor(problem.kind());
+            if (kind != null
+                    && kind.isOutage() == (problem.impact() == Impact.OUTAGE)
+                    && owner(service, problem.subject())
+                            .map(ServedApplication::released)
+                            .orElse(true)) {
+                String subject = kind == Alarm.Kind.ENTRY_DOWN ? "entry" : problem.subject();
+                found.putIfAbsent(new Condition(kind, subject), problem);
             }
         }
         return found;
     }
 
-    /** The cluster and the capabilities send their own alerts for the other problems. */
-    private static @Nullable Condition condition(PlatformProblem problem) {
-        List<String> values = problem.values();
-        return switch (problem.kind()) {
-            case NO_BALANCER, BALANCER_SILENT, FRONTEND_FULL, ADDRESS_MISSING, ADDRESS_DUPLICATED ->
-                    new Condition(Alarm.Kind.ENTRY_DOWN, "entry");
-            case DATABASE_DOWN, DATABASE_CONNECTIONS, DATABASE_WRITES ->
-                    new Condition(Alarm.Kind.DATABASE_DOWN, values.getFirst());
-            case VOLUME -> new Condition(Alarm.Kind.FILES_DOWN, values.getFirst());
-            case APPLICATION_DOWN, REQUESTS_FAIL, BACKEND_DOWN ->
-                    new Condition(Alarm.Kind.APPLICATION_DOWN, values.getFirst());
-            case INSTANCE_REMOVED -> new Condition(Alarm.Kind.INSTANCE_REMOVED, values.get(1));
-            case INSTANCE_UNHEALTHY -> new Condition(Alarm.Kind.INSTANCE_UNHEALTHY, values.get(1));
-            default -> null;
+    /** Returns the alarm of a kind of problem, or null. The switch must not get a default. */
+    private static Alarm.@Nullable Kind alarmFor(ProblemKind kind) {
+        return switch (kind) {
+            case NO_BALANCER,
+                    BALANCER_SILENT,
+                    FRONTEND_FULL,
+                    ADDRESS_MISSING,
+                    ADDRESS_DUPLICATED,
+                    CERTIFICATE_EXPIRED ->
+                    Alarm.Kind.ENTRY_DOWN;
+            case DATABASE_DOWN, DATABASE_CONNECTIONS, DATABASE_WRITES -> Alarm.Kind.DATABASE_DOWN;
+            case VOLUME -> Alarm.Kind.FILES_DOWN;
+            case APPLICATION_DOWN, REQUESTS_FAIL, BACKEND_DOWN -> Alarm.Kind.APPLICATION_DOWN;
+            case INSTANCE_REMOVED -> Alarm.Kind.INSTANCE_REMOVED;
+            case INSTANCE_UNHEALTHY -> Alarm.Kind.INSTANCE_UNHEALTHY;
+            // The cluster, or the capability that has the problem, sends its own alert.
+            case NO_QUORUM,
+                    NODE_UNCLEAN,
+                    NODE_OFFLINE,
+                    NODE_EXCLUDED,
+                    INSTANCE_STOPPED,
+                    DATABASE_ALONE,
+                    DATABASE_MEMBER,
+                    VOLUME_FULL,
+                    MIRROR,
+                    BACKUP,
+                    SITE,
+                    RESOURCE_DOWN,
+                    RESOURCE_FAILED,
+                    PROBE_DOWN,
+                    PROBE_DEGRADED ->
+                    null;
+            // These become one of the Warnings, most of them after an hour.
+            case CERTIFICATE_EXPIRES,
+                    CLUSTER,
+                    NODE_JOINING,
+                    MACHINE_SILENT,
+                    LINK_DOWN,
+                    PROCESS_DEAD,
+                    ADDRESS_FAULT,
+                    SERVER_DOWN,
+                    SERVERS_DOWN,
+                    DATABASE_MEMBER_STATE,
+                    VOLUME_STATE ->
+                    null;
+            // An administrator has asked for these.
+            case NODE_STANDBY,
+                    NODE_MAINTENANCE,
+                    PLANNED_MAINTENANCE,
+                    FRONTEND_STOPPED,
+                    APPLICATION_MAINTENANCE,
+                    INSTANCE_DRAINED,
+                    SERVERS_DRAINED,
+                    DATABASE_PAUSED,
+                    RESOURCE_DISABLED,
+                    RESOURCE_UNMANAGED,
+                    PROBE_ACKNOWLEDGED ->
+                    null;
+            // Clients are still served; another kind follows if that ends.
+            case DAEMON, BALANCER_FULL, SERVERS_FAILING -> null;
         };
     }
 
@@ -294,43 +338,35 @@ public final class AlarmPolicy {
             long nowMs) {
         Condition database = new Condition(Alarm.Kind.DATABASE_DOWN, Database.SET);
         for (Condition due : present.keySet()) {
-
             if (presentRounds.getOrDefault(due, 0) < due.raiseRounds() || isOpen(alarms, due)) {
                 continue;
             }
             boolean explained =
                     due.kind().compareTo(Alarm.Kind.APPLICATION_DOWN) >= 0
-                            && usesDatabase(service, due.subject())
+                            && owner(service, due.subject())
+                                    .filter(application -> !application.database().isEmpty())
+                                    .isPresent()
                             && (present.containsKey(database) || isOpen(alarms, database));
             Condition cause = explained ? database : due;
             if (!isOpen(alarms, cause)) {
                 PlatformProblem problem = Objects.requireNonNull(present.get(cause));
                 alarms.add(
-                        new Alarm(
-                                cause.kind(),
-                                cause.subject(),
-                                problem.text() + "; run: " + problem.command(),
-                                nowMs,
-                                0));
+                        new Alarm(cause.kind(), cause.subject(), problem.withCommand(), nowMs, 0));
             }
         }
     }
 
-    /**
-     * Returns whether the subject of a condition is an application with a database, or one of its
-     * instances.
-     */
-    private static boolean usesDatabase(ServiceOverview service, String subject) {
-        return service.applications().stream()
-                .filter(application -> !application.database().isEmpty())
-                .anyMatch(
-                        application ->
-                                application.name().equals(subject)
-                                        || application.instances().stream()
-                                                .anyMatch(
-                                                        instance ->
-                                                                instance.resource()
-                                                                        .equals(subject)));
+    /** Returns the application that a name denotes, or whose instance or static files it does. */
+    private static Optional<ServedApplication> owner(ServiceOverview service, String subject) {
+        for (ServedApplication application : service.applications()) {
+            if (subject.equals(application.name())
+                    || subject.equals(application.name() + ".static")
+                    || application.instances().stream()
+                            .anyMatch(instance -> instance.resource().equals(subject))) {
+                return Optional.of(application);
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean isOpen(List<Alarm> alarms, Condition condition) {

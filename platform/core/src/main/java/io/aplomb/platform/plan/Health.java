@@ -3,8 +3,6 @@ package io.aplomb.platform.plan;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.DatabaseStatus;
-import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
-import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
@@ -12,7 +10,11 @@ import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.SiteStatus.SiteStep;
 import io.aplomb.api.platform.VolumeStatus;
-import io.aplomb.api.platform.VolumeStatus.VolumeState;
+import io.aplomb.api.verdict.PlatformProblem;
+import io.aplomb.api.verdict.PlatformVerdict;
+import io.aplomb.api.verdict.ProblemKind;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.model.Database;
@@ -20,18 +22,20 @@ import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.model.Valkey;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The questions about a platform's state that a snapshot answers. */
 public final class Health {
-    /** The OCF exit codes 2 to 6, and the like, as a resource's status describes them. */
-    private static final Pattern HARD_ERROR =
-            Pattern.compile(
-                    " returned '(invalid parameter|unimplemented feature|insufficient privileges|not installed|not configured)'"
-                            + "| could not be executed \\((NOT SUPPORTED|Hard error|Fatal error|Not installed)");
+    /** The problems of a replica set that end when all its servers have taken their roles. */
+    private static final Set<ProblemKind> ROLE_PROBLEMS =
+            Set.of(
+                    ProblemKind.DATABASE_DOWN,
+                    ProblemKind.DATABASE_MEMBER_STATE,
+                    ProblemKind.DATABASE_ALONE);
 
     private Health() {}
 
@@ -150,7 +154,7 @@ public final class Health {
     public static boolean hasHardError(PlatformSnapshot snapshot, String id) {
         return location(snapshot, id).isEmpty()
                 && resource(snapshot, id)
-                        .filter(each -> HARD_ERROR.matcher(each.trouble()).find())
+                        .filter(ClusterOverview.ResourceStatus::hardError)
                         .isPresent();
     }
 
@@ -201,63 +205,63 @@ public final class Health {
     }
 
     static Optional<String> setProblem(PlatformSnapshot snapshot, String name) {
-        DatabaseStatus status = set(snapshot, name).orElse(null);
-        if (status == null || !(status.phase() == DatabasePhase.SERVING || status.isPassive())) {
-            return Optional.of(title(name) + " has no primary");
+        if (set(snapshot, name).isEmpty()) {
+            return Optional.of(title(name) + " does not exist");
         }
-        return status.members().stream()
+        return PlatformVerdict.of(snapshot).shortfalls().stream()
                 .filter(
-                        each ->
-                                !each.node().equals(status.primary())
-                                        && each.state() != MemberState.STREAMING)
-                .map(
-                        each ->
-                                title(name)
-                                        + "'s replica on %s is %s"
-                                                .formatted(each.node(), each.state())
-                                        + (each.problem().isEmpty() ? "" : ": " + each.problem()))
-                .findFirst()
-                .or(
-                        () ->
-                                Optional.of(title(name) + " would not fail over")
-                                        .filter(
-                                                _ ->
-                                                        !status.isPassive()
-                                                                && status.members().size() > 1
-                                                                && !status.protectedByReplica()));
+                        problem ->
+                                ROLE_PROBLEMS.contains(problem.kind())
+                                        && problem.subject().equals(name))
+                .max(Comparator.comparing(problem -> problem.kind() != ProblemKind.DATABASE_ALONE))
+                .map(PlatformProblem::text);
     }
 
-    /** Returns everything by which a platform falls short of its full redundancy. */
+    /**
+     * Returns the shortfalls of the verdict. If it has none, returns the parts of the file that the
+     * cluster lacks or has not started.
+     */
     public static List<String> problems(Desired desired, PlatformSnapshot snapshot) {
-        Platform platform = desired.platform();
-        List<String> problems = new ArrayList<>();
-        clusterProblem(platform, snapshot).ifPresent(problems::add);
-        if (desired.address().isPresent() && location(snapshot, Desired.ADDRESS).isEmpty()) {
-            problems.add("no machine has the address " + platform.entry().address());
+        List<PlatformProblem> shortfalls = PlatformVerdict.of(snapshot).shortfalls();
+        if (!shortfalls.isEmpty()) {
+            return shortfalls.stream().map(PlatformProblem::text).toList();
         }
-        if (desired.ipv6Address().isPresent()
-                && location(snapshot, Desired.IPV6_ADDRESS).isEmpty()) {
-            problems.add("no machine has the IPv6 address");
-        }
-        for (MachineStatus machine : snapshot.machines()) {
-            if (!desired.file(machine.name(), Desired.HAPROXY).isEmpty()
-                    && machine.proxies().isEmpty()) {
-                problems.add("the load balancer of %s is not running".formatted(machine.name()));
-            }
-        }
+        List<String> resources = new ArrayList<>();
+        desired.address().ifPresent(_ -> resources.add(Desired.ADDRESS));
+        desired.ipv6Address().ifPresent(_ -> resources.add(Desired.IPV6_ADDRESS));
         if (isActive(snapshot)) {
-            desired.instances().forEach(each -> problem(snapshot, each).ifPresent(problems::add));
-            desired.background().stream()
-                    .filter(each -> location(snapshot, each.id()).isEmpty())
-                    .forEach(each -> problems.add(each.id() + " is not running"));
+            desired.instances().forEach(instance -> resources.add(instance.id()));
+            desired.background().forEach(worker -> resources.add(worker.id()));
         }
-        platform.database().flatMap(_ -> databaseProblem(snapshot)).ifPresent(problems::add);
-        platform.valkeys()
-                .forEach(valkey -> setProblem(snapshot, valkey.set()).ifPresent(problems::add));
-        volume(snapshot)
-                .filter(each -> each.state() != VolumeState.HEALTHY)
-                .ifPresent(each -> problems.add("the shared files are " + each.state()));
-        return problems;
+        return Stream.concat(
+                        clusterProblem(desired.platform(), snapshot).stream(),
+                        resources.stream()
+                                .filter(id -> location(snapshot, id).isEmpty())
+                                .map(id -> id + " is not running"))
+                .toList();
+    }
+
+    /**
+     * Returns the shortfalls of the verdict, except a planned maintenance and the resources and
+     * applications that an administrator has disabled or made unmanaged.
+     */
+    public static List<PlatformProblem> unplannedShortfalls(
+            PlatformSnapshot snapshot, Element cib) {
+        return PlatformVerdict.of(snapshot).shortfalls().stream()
+                .filter(problem -> problem.kind() != ProblemKind.PLANNED_MAINTENANCE)
+                .filter(problem -> !isHeld(cib, problem.subject()))
+                .toList();
+    }
+
+    private static boolean isHeld(Element cib, String subject) {
+        List<Instance> instances = Instance.of(cib, subject);
+        return instances.isEmpty()
+                ? Definition.isHeld(cib, subject)
+                : instances.stream()
+                        .allMatch(
+                                instance ->
+                                        instance.isFileServer()
+                                                || Definition.isHeld(cib, instance.id()));
     }
 
     /** Returns what keeps the cluster from working with all machines; empty if nothing does. */

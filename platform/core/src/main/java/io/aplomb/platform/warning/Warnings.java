@@ -2,14 +2,15 @@ package io.aplomb.platform.warning;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.aplomb.platform.plan.Redundancy;
+import io.aplomb.api.verdict.PlatformProblem;
+import io.aplomb.api.verdict.PlatformVerdict;
+import io.aplomb.api.verdict.ProblemKind;
 import io.aplomb.platform.warning.proto.WarningsProto;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The replicated warnings of one machine, or of the whole platform. A warning is alerted when it
@@ -24,12 +25,9 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
 
     private static final long REDUCED_LIMIT_MS = Duration.ofHours(1).toMillis();
 
-    /** Automatic renewal begins with a third of the lifetime left, and must come first. */
-    private static final int LIFETIME_SHARE = 4;
-
-    private static final long MAX_NOTICE_MS = Duration.ofDays(21).toMillis();
     private static final String CERTIFICATE = "certificate-expiring";
     private static final String DISK = "disk-filling";
+    private static final String UNMEASURED = "disk-unmeasured";
     private static final String REDUNDANCY = "redundancy-reduced";
 
     /**
@@ -45,61 +43,68 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
      * Returns the state after an examination of the redundancy, which has found a shortfall or
      * none.
      */
-    public Warnings withRedundancy(Optional<Redundancy.Shortfall> shortfall, long nowMs) {
-        long sinceMs = shortfall.isEmpty() ? 0 : reducedSinceMs == 0 ? nowMs : reducedSinceMs;
-        Optional<Warning> warning =
-                shortfall
-                        .filter(_ -> nowMs - sinceMs >= REDUCED_LIMIT_MS)
-                        .map(
-                                each ->
-                                        new Warning(
-                                                REDUNDANCY,
-                                                "",
-                                                "%s; run: %s"
-                                                        .formatted(each.text(), each.advice())));
-        return new Warnings(with(REDUNDANCY, "", warning).raised, sinceMs);
+    public Warnings withRedundancy(Optional<PlatformProblem> shortfall, long nowMs) {
+        if (shortfall.isEmpty()) {
+            return new Warnings(with(REDUNDANCY, "", Optional.empty()).raised, 0);
+        }
+        long sinceMs = reducedSinceMs == 0 ? nowMs : reducedSinceMs;
+        if (nowMs - sinceMs < REDUCED_LIMIT_MS) {
+            return new Warnings(raised, sinceMs);
+        }
+        // A machine that has been offline for so long may not return.
+        PlatformProblem problem = shortfall.get();
+        String text =
+                problem.kind() == ProblemKind.NODE_OFFLINE
+                        ? problem.text() + "; run: aplomb machine replace " + problem.machine()
+                        : problem.withCommand();
+        return with(REDUNDANCY, "", Optional.of(text));
     }
 
-    /** Returns the state after an examination of the certificate that clients get. */
-    public Warnings withCertificate(long fromMs, long untilMs, long nowMs) {
-        String text =
-                "it is valid until %s; renew it; to see its file, run: aplomb doctor"
-                        .formatted(Instant.ofEpochMilli(untilMs));
-        long noticeMs = Math.min(MAX_NOTICE_MS, (untilMs - fromMs) / LIFETIME_SHARE);
+    /** Returns the state after an examination of the certificates in a verdict. */
+    public Warnings withCertificates(PlatformVerdict verdict) {
         return with(
                 CERTIFICATE,
                 "",
-                Optional.of(new Warning(CERTIFICATE, "", text))
-                        .filter(_ -> untilMs - nowMs < noticeMs));
+                verdict.allProblems().stream()
+                        .filter(
+                                problem ->
+                                        problem.kind() == ProblemKind.CERTIFICATE_EXPIRES
+                                                || problem.kind()
+                                                        == ProblemKind.CERTIFICATE_EXPIRED)
+                        .map(PlatformProblem::withCommand)
+                        .findFirst());
+    }
+
+    /** Returns the state after a measurement of a file system has failed. */
+    public Warnings withUnmeasuredDisk(String mountPoint, String reason) {
+        String text =
+                "the free space of %s is unknown: %s; run: df %1$s".formatted(mountPoint, reason);
+        return with(UNMEASURED, mountPoint, Optional.of(text));
     }
 
     /** Returns the state after a measurement of a file system. */
     public Warnings withDisk(String mountPoint, DiskForecast forecast) {
-        if (forecast.isSafe()) {
-            return with(DISK, mountPoint, Optional.empty());
-        }
-        return forecast.warningHours()
-                .map(
-                        hours ->
-                                "%1$s will be full in about %2$d hours; to see what grows, run: du -xh --max-depth=3 %1$s"
-                                        .formatted(mountPoint, hours))
-                .map(
-                        text ->
-                                with(
-                                        DISK,
-                                        mountPoint,
-                                        Optional.of(new Warning(DISK, mountPoint, text))))
-                .orElse(this);
+        Warnings measured = with(UNMEASURED, mountPoint, Optional.empty());
+        Optional<String> text =
+                forecast.warningHours()
+                        .map(
+                                hours ->
+                                        "%1$s will be full in about %2$d hours; to see what grows, run: du -xh --max-depth=3 %1$s"
+                                                .formatted(mountPoint, hours));
+        return text.isPresent() || forecast.isSafe()
+                ? measured.with(DISK, mountPoint, text)
+                : measured;
     }
 
-    private Warnings with(String kind, String subject, Optional<Warning> current) {
+    private Warnings with(String kind, String subject, Optional<String> text) {
         Predicate<Warning> same = each -> each.kind.equals(kind) && each.subject.equals(subject);
-        return raised.stream().anyMatch(same) == current.isPresent()
-                ? this
-                : new Warnings(
-                        Stream.concat(raised.stream().filter(same.negate()), current.stream())
-                                .toList(),
-                        reducedSinceMs);
+        if (raised.stream().anyMatch(same) == text.isPresent()) {
+            return this;
+        }
+        List<Warning> changed = new ArrayList<>(raised);
+        changed.removeIf(same);
+        text.ifPresent(present -> changed.add(new Warning(kind, subject, present)));
+        return new Warnings(List.copyOf(changed), reducedSinceMs);
     }
 
     /** Returns the stored form. */

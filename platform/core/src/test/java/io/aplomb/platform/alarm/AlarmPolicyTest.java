@@ -3,6 +3,7 @@ package io.aplomb.platform.alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import java.util.ArrayList;
@@ -99,11 +100,11 @@ class AlarmPolicyTest {
     @Test
     void regainedMajority_raisesTheAlarmInTheFirstRoundOnly() {
         platform.phase = DatabasePhase.ELECTING;
-        policy.majorityRegained();
+        policy.joined(AlarmPolicy.Join.LEADER);
         assertThat(run(5, 0, 0)).isEmpty();
 
         policy = new AlarmPolicy();
-        policy.majorityRegained();
+        policy.joined(AlarmPolicy.Join.LEADER);
         assertThat(run(5, 0, 0)).containsExactly("database-down");
     }
 
@@ -142,7 +143,7 @@ class AlarmPolicyTest {
 
     @Test
     void joinedNode_shortensTheWaitOfANewLeader() {
-        policy.nodeJoined();
+        policy.joined(AlarmPolicy.Join.OTHER_NODE);
         platform.hungBalancers.add("a");
         assertThat(run(5, 0, 0)).isEmpty();
         assertThat(run(5, 0, 0)).containsExactly("entry-down");
@@ -152,7 +153,7 @@ class AlarmPolicyTest {
     void joinedNode_inAMaintenanceOrUnderAnOldLeader_shortensNothing() {
         for (String maintained : List.of("b", "")) {
             platform.maintained = maintained;
-            policy.nodeJoined();
+            policy.joined(AlarmPolicy.Join.OTHER_NODE);
             platform.phase = DatabasePhase.ELECTING;
             assertThat(run(15, 0, 0)).isEmpty();
             platform.phase = DatabasePhase.SERVING;
@@ -175,6 +176,15 @@ class AlarmPolicyTest {
         assertThat(run(30, 0, 0)).isEmpty();
         platform.excluded.put("a", "it loses packets");
         assertThat(run(20, 0, 0)).containsExactly("entry-down");
+    }
+
+    @Test
+    void expiredCertificate_isAnAlarmOfTheEntry() {
+        platform.certificates.put("a", List.of(new CertificateStatus("site.pem", 0, 60_000)));
+        assertThat(run(50, 0, 0)).isEmpty();
+        assertThat(run(20, 0, 0)).containsExactly("entry-down");
+        platform.certificates.clear();
+        assertThat(run(20, 0, 0)).containsExactly("entry-up");
     }
 
     @Test

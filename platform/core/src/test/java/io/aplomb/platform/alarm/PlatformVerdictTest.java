@@ -3,6 +3,8 @@ package io.aplomb.platform.alarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.api.verdict.ProblemKind;
@@ -31,7 +33,7 @@ class PlatformVerdictTest {
     @Test
     void lostMachine_isOneProblem_thatHidesNoOutage() {
         platform.lost.add("b");
-        String machine = "node-offline database-alone volume instance-stopped";
+        String machine = "node-offline database-alone volume instance-stopped volume-state";
         assertThat(verdict()).isEqualTo("serving not-redundant; " + machine);
 
         platform.setServers("DOWN");
@@ -46,7 +48,7 @@ class PlatformVerdictTest {
 
         assertThat(verdict())
                 .isEqualTo(
-                        "serving not-redundant; node-excluded database-alone volume instance-stopped");
+                        "serving not-redundant; node-excluded database-alone volume instance-stopped volume-state");
         assertThat(PlatformVerdict.of(platform.snapshot()).problems().getFirst().text())
                 .endsWith("many packets are lost");
     }
@@ -73,6 +75,38 @@ class PlatformVerdictTest {
         platform.databaseRouters.add("a");
         platform.hungBalancers.add("b");
         assertThat(verdict()).startsWith("down").contains("no-balancer");
+    }
+
+    @Test
+    void certificate_isAWarningOnceItsRenewalIsOverdue_andThenAnOutageWhereTheClientsAre() {
+        long dayMs = 86_400_000;
+        var ninetyDays = List.of(new CertificateStatus("site.pem", 0, 90 * dayMs));
+        platform.certificates.put("b", ninetyDays);
+        platform.certificates.put(
+                "a", List.of(new CertificateStatus("new.pem", 57 * dayMs, 63 * dayMs)));
+        platform.nowMs = 61 * dayMs;
+        assertThat(verdict()).isEqualTo("serving redundant");
+
+        platform.certificates.remove("a");
+        platform.nowMs = 70 * dayMs;
+        assertThat(verdict()).isEqualTo("serving redundant; certificate-expires");
+        platform.nowMs = 91 * dayMs;
+        assertThat(verdict()).isEqualTo("serving not-redundant; certificate-expired");
+        platform.certificates.put("a", ninetyDays);
+        assertThat(verdict()).startsWith("down not-redundant; certificate-expired");
+    }
+
+    @Test
+    void shortfalls_nameTheMachineWhosePartIsOutOfService() {
+        assertThat(PlatformVerdict.of(platform.snapshot()).shortfalls()).isEmpty();
+        platform.maintenancePage = true;
+        platform.memberStates.put("b", MemberState.LAGGING);
+        platform.ejections.put("a", "its requests fail");
+
+        assertThat(PlatformVerdict.of(platform.snapshot()).shortfalls())
+                .map(problem -> problem.kind() + " " + problem.machine())
+                .containsExactly(
+                        "database-alone b", "database-member-state b", "instance-removed a");
     }
 
     @Test
@@ -109,7 +143,7 @@ class PlatformVerdictTest {
         platform.serverStates.put("a", "UP 1/2");
         assertThat(verdict())
                 .isEqualTo(
-                        "serving not-redundant; node-offline database-alone volume server-down; servers-failing");
+                        "serving not-redundant; node-offline database-alone volume server-down volume-state; servers-failing");
     }
 
     @Test

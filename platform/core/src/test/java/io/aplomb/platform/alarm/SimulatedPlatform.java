@@ -12,6 +12,7 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.ServiceOverview;
@@ -36,6 +37,8 @@ final class SimulatedPlatform {
     final Map<String, String> serverStates = new HashMap<>();
     final Map<String, String> ejections = new HashMap<>();
     final Map<String, String> excluded = new HashMap<>();
+    final Map<String, MemberState> memberStates = new HashMap<>();
+    final Map<String, List<CertificateStatus>> certificates = new HashMap<>();
     final Set<String> lost = new HashSet<>();
     final Set<String> silent = new HashSet<>();
     final Set<String> hungBalancers = new HashSet<>();
@@ -124,14 +127,21 @@ final class SimulatedPlatform {
                 phase,
                 "a",
                 false,
-                !lost.contains("b"),
+                !lost.contains("b") && memberStates.isEmpty(),
                 List.of(),
                 Optional.empty(),
                 SERVERS.stream()
                         .map(
                                 name ->
                                         new DatabaseMember(
-                                                name, MemberState.STREAMING, true, "", 0, "", ""))
+                                                name,
+                                                memberStates.getOrDefault(
+                                                        name, MemberState.STREAMING),
+                                                true,
+                                                "",
+                                                0,
+                                                "",
+                                                ""))
                         .toList());
     }
 
@@ -151,7 +161,9 @@ final class SimulatedPlatform {
                                                 name,
                                                 "",
                                                 false,
-                                                CopyState.ONLINE,
+                                                lost.contains(name)
+                                                        ? CopyState.UNKNOWN
+                                                        : CopyState.ONLINE,
                                                 0,
                                                 1000,
                                                 freeBytes))
@@ -204,7 +216,8 @@ final class SimulatedPlatform {
                 0,
                 List.of(),
                 List.of(new BackendStatus(backend, "http", "UP", 0, 0, all, servers, 0)),
-                List.of());
+                List.of(),
+                certificates.getOrDefault(active ? "a" : "b", List.of()));
     }
 
     private ServerStatus server(String name, Traffic traffic) {

@@ -3,7 +3,12 @@ package io.aplomb.platform.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.aplomb.platform.plan.Redundancy;
+import io.aplomb.api.verdict.PlatformProblem;
+import io.aplomb.api.verdict.PlatformProblem.Impact;
+import io.aplomb.api.verdict.PlatformVerdict;
+import io.aplomb.api.verdict.PlatformVerdict.RedundancyState;
+import io.aplomb.api.verdict.PlatformVerdict.ServiceState;
+import io.aplomb.api.verdict.ProblemKind;
 import io.aplomb.testkit.RecordedBytes;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -17,9 +22,17 @@ class WarningsTest {
     private static final long HOUR_MS = 3_600_000;
     private static final long DAY_MS = 24 * HOUR_MS;
     private static final long GIB = 1L << 30;
-    private static final Optional<Redundancy.Shortfall> LOST =
-            Optional.of(
-                    new Redundancy.Shortfall("n2", "n2 is offline", "aplomb machine replace n2"));
+    private static final Optional<PlatformProblem> LOST =
+            Optional.of(problem(ProblemKind.NODE_OFFLINE, "n2 is offline"));
+
+    private static PlatformProblem problem(ProblemKind kind, String text) {
+        return new PlatformProblem(Impact.WARNING, kind, List.of(), "n2", text, "look", List.of());
+    }
+
+    private static PlatformVerdict verdict(PlatformProblem... problems) {
+        return new PlatformVerdict(
+                ServiceState.SERVING, RedundancyState.REDUNDANT, List.of(problems), List.of());
+    }
 
     /** Returns the distinct warnings of ten days, given the free space at each time. */
     private static Set<Warnings.Warning> watchDisk(LongUnaryOperator freeBytes) {
@@ -65,20 +78,24 @@ class WarningsTest {
                 .containsExactly("n2 is offline; run: aplomb machine replace n2");
         assertThat(
                         raised.withRedundancy(
-                                Optional.of(new Redundancy.Shortfall("", "other", "")), 2 * DAY_MS))
+                                Optional.of(problem(ProblemKind.CLUSTER, "other")), 2 * DAY_MS))
                 .isEqualTo(Warnings.decode(raised.encode()));
         assertThat(raised.withRedundancy(Optional.empty(), 2 * DAY_MS)).isEqualTo(Warnings.NONE);
     }
 
     @Test
-    void certificate_isAnnouncedOnlyAfterItsRenewalWasDue() {
-        assertThat(Warnings.NONE.withCertificate(0, 90 * DAY_MS, 61 * DAY_MS).raised()).isEmpty();
-        assertThat(Warnings.NONE.withCertificate(0, 6 * DAY_MS, 4 * DAY_MS).raised()).isEmpty();
-        Warnings raised = Warnings.NONE.withCertificate(0, 90 * DAY_MS, 70 * DAY_MS);
+    void certificate_isAnnouncedOnce_untilItIsRenewed() {
+        assertThat(Warnings.NONE.withCertificates(verdict(LOST.get()))).isEqualTo(Warnings.NONE);
+        Warnings raised =
+                Warnings.NONE.withCertificates(
+                        verdict(problem(ProblemKind.CERTIFICATE_EXPIRES, "soon")));
 
-        assertThat(raised.raised()).hasSize(1);
-        assertThat(raised.withCertificate(70 * DAY_MS, 160 * DAY_MS, 71 * DAY_MS).raised())
-                .isEmpty();
+        assertThat(raised.raised()).map(Warnings.Warning::text).containsExactly("soon; run: look");
+        assertThat(
+                        raised.withCertificates(
+                                verdict(problem(ProblemKind.CERTIFICATE_EXPIRED, "late"))))
+                .isEqualTo(raised);
+        assertThat(raised.withCertificates(verdict())).isEqualTo(Warnings.NONE);
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.admin.DatabaseAdmin;
@@ -15,7 +16,6 @@ import io.aplomb.platform.maintenance.Maintenance.Stage;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
-import io.aplomb.platform.plan.Redundancy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * A machine's own part of a {@link Maintenance}. Each stage can be repeated, so the next daemon
@@ -111,7 +110,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 OTHERS_LIMIT,
                 state,
                 () ->
-                        shortfall(state, machine)
+                        shortfall(machine)
                                 .map(text -> "the others could not do without it: " + text));
         PlatformSnapshot snapshot = cluster.snapshot();
         if (Health.volume(snapshot).isPresent()) {
@@ -194,7 +193,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 RETURN_LIMIT,
                 state,
                 () -> {
-                    Optional<String> problem = shortfall(state, "");
+                    Optional<String> problem = shortfall("");
                     if (problem.isPresent()) {
                         completeSinceMs.set(cluster.nowMs());
                         return problem;
@@ -228,28 +227,11 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
     }
 
     /** Returns the first part that is out of service, other than those of one machine. */
-    private Optional<String> shortfall(Maintenance state, String ignored) throws IOException {
-        PlatformSnapshot snapshot = cluster.snapshot();
-        Stream<String> balancers =
-                snapshot.machines().stream()
-                        .filter(
-                                each ->
-                                        state.order().balancers().contains(each.name())
-                                                && each.proxies().isEmpty())
-                        .filter(each -> !each.name().equals(ignored))
-                        .map(
-                                each ->
-                                        "the load balancer of %s is not running"
-                                                .formatted(each.name()));
-        Stream<String> others =
-                new Redundancy(snapshot, new Observer(cluster).cib())
-                        .shortfalls().stream()
-                                .filter(
-                                        each ->
-                                                ignored.isEmpty()
-                                                        || !each.machine().equals(ignored))
-                                .map(Redundancy.Shortfall::text);
-        return Stream.concat(others, balancers).findFirst();
+    private Optional<String> shortfall(String ignored) throws IOException {
+        return Health.unplannedShortfalls(cluster.snapshot(), new Observer(cluster).cib()).stream()
+                .filter(problem -> ignored.isEmpty() || !problem.machine().equals(ignored))
+                .map(PlatformProblem::text)
+                .findFirst();
     }
 
     private void await(Duration limit, Maintenance state, Cluster.Condition condition)

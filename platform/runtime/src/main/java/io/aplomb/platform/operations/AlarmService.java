@@ -216,10 +216,9 @@ public final class AlarmService implements DaemonService {
         }
 
         if (roundStartMs - joinedMs < JUST_JOINED_MS) {
-            policy.majorityRegained();
-        }
-        if (roundStartMs - anyJoinedMs < JUST_JOINED_MS) {
-            policy.nodeJoined();
+            policy.joined(AlarmPolicy.Join.LEADER);
+        } else if (roundStartMs - anyJoinedMs < JUST_JOINED_MS) {
+            policy.joined(AlarmPolicy.Join.OTHER_NODE);
         }
         Alarms known = read(node.state());
         AlarmPolicy.Decision decision =

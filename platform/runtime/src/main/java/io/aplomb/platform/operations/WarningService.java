@@ -1,52 +1,39 @@
 package io.aplomb.platform.operations;
 
+import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.verdict.PlatformProblem;
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ValueEvents;
 import io.aplomb.cluster.node.ValueType;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
-import io.aplomb.host.probe.Endpoint;
+import io.aplomb.doctor.LocalDiagnostics;
+import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
-import io.aplomb.platform.apply.Cluster;
-import io.aplomb.platform.apply.DaemonCluster;
-import io.aplomb.platform.compile.Definition;
-import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.drill.run.RequestLoad;
-import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.node.PlatformService;
-import io.aplomb.platform.plan.Redundancy;
-import io.aplomb.platform.warning.DiskForecast;
+import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.warning.Warnings;
 import java.io.IOException;
-import java.net.Socket;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The service that raises a platform's {@link Warnings}. Each machine watches its own disks, and
- * the leader the redundancy and the certificate. Thread-safe.
+ * the leader the redundancy and the certificates. Each machine also adds the errors that the doctor
+ * finds on it to its status. Each of these checks has its own loop, so that it fails or hangs
+ * alone. Thread-safe.
  */
 public final class WarningService implements DaemonService {
-    private static final Logger LOG = LoggerFactory.getLogger(WarningService.class);
     private static final ValueType<Warnings> TYPE =
             ValueType.of("warnings", Warnings::encode, Warnings::decode)
                     .withEvents(WarningService::events);
@@ -55,21 +42,32 @@ public final class WarningService implements DaemonService {
     private static final String PLATFORM = "(platform)";
 
     private static final Duration INTERVAL = Duration.ofMinutes(2);
-    private static final int TIMEOUT_MS = 5_000;
-    private static final Set<String> DISK_TYPES =
-            Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs");
 
-    private final Loop loop =
-            new Loop("warnings", this::round, INTERVAL::toMillis)
-                    .onPlatformThread()
-                    .startingAfter(INTERVAL)
-                    .retryingAfter(INTERVAL)
-                    .expectingOutages();
-    private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
+    /** The doctor takes some seconds. While it finds errors, it runs at the shorter interval. */
+    private static final Duration DOCTOR_INTERVAL = Duration.ofMinutes(10);
 
-    // The following fields belong to the loop.
-    private final Map<String, DiskForecast> forecasts = new HashMap<>();
-    private @Nullable Cluster cluster;
+    private volatile @Nullable DaemonContext context;
+    private volatile List<String> errors = List.of();
+    private final DiskMeasurements disks = new DiskMeasurements();
+    private final List<Loop> loops =
+            List.of(
+                    loop("disks", this::checkDisks, () -> INTERVAL).onPlatformThread(),
+                    loop("warnings", this::checkPlatform, () -> INTERVAL),
+                    loop(
+                            "doctor",
+                            this::checkMachine,
+                            () -> errors.isEmpty() ? DOCTOR_INTERVAL : INTERVAL));
+
+    private interface Check {
+        void run(ClusterNode node) throws IOException, InterruptedException;
+    }
+
+    private Loop loop(String name, Check check, Supplier<Duration> interval) {
+        return new Loop(name, () -> round(check), () -> interval.get().toMillis())
+                .startingAfter(interval.get())
+                .retryingAfter(INTERVAL)
+                .expectingOutages();
+    }
 
     private static void events(Warnings before, Warnings after, ValueEvents events) {
         after.raised().stream()
@@ -79,96 +77,49 @@ public final class WarningService implements DaemonService {
 
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-        nodes = daemon.node();
-        loop.start();
+        context = daemon;
+        loops.forEach(Loop::start);
     }
 
-    private void round() throws IOException, InterruptedException {
-        ClusterNode node = nodes.get().orElse(null);
-        if (node == null) {
+    @Override
+    public List<String> problems() {
+        return errors;
+    }
+
+    private void round(Check check) throws IOException, InterruptedException {
+        ClusterNode node = Objects.requireNonNull(context).node().get().orElse(null);
+        if (node != null && PlatformService.isApplied(node.state())) {
+            check.run(node);
+        }
+    }
+
+    private void checkDisks(ClusterNode node) throws IOException, InterruptedException {
+        for (UnaryOperator<Warnings> change :
+                disks.measure(Mounts.read().all(), SystemClock.nowMs())) {
+            update(node, node.self(), change);
+        }
+    }
+
+    private void checkPlatform(ClusterNode node) throws IOException, InterruptedException {
+        ClusterState state = node.state();
+        if (!node.self().equals(state.leader()) || MaintenanceService.isActive(state)) {
             return;
         }
-        Element cib = node.state().cib();
-        if (!PlatformService.isApplied(node.state())) {
-            return;
-        }
-        for (String each : measureDisks()) {
-            update(
-                    node,
-                    node.self(),
-                    known -> known.withDisk(each, Objects.requireNonNull(forecasts.get(each))));
-        }
-        if (node.self().equals(node.state().leader())
-                && !MaintenanceService.isActive(node.state())) {
-            if (cluster == null) {
-                cluster = new DaemonCluster(System.getenv(), LOG::info);
-            }
-            long nowMs = System.currentTimeMillis();
-            Optional<Redundancy.Shortfall> shortfall =
-                    new Redundancy(cluster.snapshot(), cib).shortfalls().stream().findFirst();
-            update(node, PLATFORM, known -> known.withRedundancy(shortfall, nowMs));
-            Optional<X509Certificate> served =
-                    entryAddresses(node.state()).stream()
-                            .flatMap(each -> certificate(each, Entry.HTTPS_PORT).stream())
-                            .findFirst();
-            update(
-                    node,
-                    PLATFORM,
-                    known ->
-                            served.map(
-                                            each ->
-                                                    known.withCertificate(
-                                                            each.getNotBefore()
-                                                                    .toInstant()
-                                                                    .toEpochMilli(),
-                                                            each.getNotAfter()
-                                                                    .toInstant()
-                                                                    .toEpochMilli(),
-                                                            nowMs))
-                                    .orElse(known));
-        }
+        PlatformSnapshot snapshot = Objects.requireNonNull(context).snapshots().takeConfirmed();
+        PlatformVerdict verdict = PlatformVerdict.of(snapshot);
+        Optional<PlatformProblem> shortfall =
+                Health.unplannedShortfalls(snapshot, state.cib()).stream().findFirst();
+        update(
+                node,
+                PLATFORM,
+                known ->
+                        known.withRedundancy(shortfall, snapshot.atMs()).withCertificates(verdict));
     }
 
-    /** Returns the entry address or, if the entry is external, the addresses of the members. */
-    private static List<String> entryAddresses(ClusterState state) {
-        return Definition.find(state.cib(), Desired.ADDRESS)
-                .map(address -> List.of(address.parameters().getOrDefault("ip", "")))
-                .orElseGet(
-                        () ->
-                                state.membership().members().stream()
-                                        .map(each -> each.addresses().getFirst())
-                                        .toList());
-    }
-
-    /** Measures each writable local file system, and returns their mount points. */
-    private Set<String> measureDisks() throws IOException {
-        Map<String, String> points = new HashMap<>();
-        for (Mounts.Mount each : Mounts.read().all()) {
-            String point = each.directory().toString();
-            if (DISK_TYPES.contains(each.type())
-                    && !each.readOnly()
-                    && points.putIfAbsent(each.device(), point) == null) {
-                forecasts
-                        .computeIfAbsent(point, _ -> new DiskForecast())
-                        .add(
-                                SystemClock.nowMs(),
-                                Files.getFileStore(each.directory()).getUsableSpace());
-            }
-        }
-        forecasts.keySet().retainAll(points.values());
-        return forecasts.keySet();
-    }
-
-    /**
-     * Returns the certificate that clients get, which a file may have replaced without a reload.
-     */
-    static Optional<X509Certificate> certificate(String address, int port) {
-        try (Socket plain = Endpoint.of(address, port, TIMEOUT_MS).connect();
-                SSLSocket socket = RequestLoad.encrypted(plain, address)) {
-            return Optional.of((X509Certificate) socket.getSession().getPeerCertificates()[0]);
-        } catch (IOException | GeneralSecurityException withoutTls) {
-            return Optional.empty();
-        }
+    private void checkMachine(ClusterNode node) {
+        errors =
+                new LocalDiagnostics(System.getenv(), node.self(), ProgramVersion.number())
+                        .errors();
     }
 
     /** The creation of a value has no events, so an empty one comes first. */
@@ -183,6 +134,6 @@ public final class WarningService implements DaemonService {
 
     @Override
     public void close() {
-        loop.stop();
+        loops.forEach(Loop::stop);
     }
 }

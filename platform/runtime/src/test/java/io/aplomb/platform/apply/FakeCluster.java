@@ -13,6 +13,7 @@ import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.BackendStatus;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
+import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
@@ -28,11 +29,13 @@ import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.network.FakeNetwork;
 import io.aplomb.platform.node.FakeApplications;
 import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.ApplicationOverview;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
@@ -337,6 +340,7 @@ final class FakeCluster implements Cluster {
                 new ClusterOverview(true, "", self, false, nodes, resources)
                         .withDatabases(data.databases())
                         .withVolumes(data.volumes())
+                        .withService(service())
                         .withSite(
                                 !data.peer.isEmpty() && reportsSite
                                         ? new SiteStatus(
@@ -355,11 +359,21 @@ final class FakeCluster implements Cluster {
                 nowMs, name, self, cluster, addresses.keySet().stream().map(this::status).toList());
     }
 
+    private ServiceOverview service() {
+        return new ServiceOverview(
+                ApplicationOverview.served(
+                        cib, applications.history, MaintenancePages.in(List.of())),
+                addresses.keySet().stream().filter(each -> !balancerText(each).isEmpty()).toList(),
+                "",
+                List.of(),
+                Map.of());
+    }
+
     private ResourceStatus status(Instance instance) {
         String id = instance.id();
         if (xml(instance.definition()).contains("absent")) {
             String trouble = id + " start on n1 returned 'not installed' (no such program)";
-            return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble);
+            return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble, true);
         }
         if (xml(instance.definition()).contains("crashing")) {
             String trouble = id + " start on n1 returned 'error' (exited with status 2)";
@@ -371,7 +385,13 @@ final class FakeCluster implements Cluster {
 
     private static ResourceStatus started(String id, String machine) {
         return new ResourceStatus(
-                id, "", "", machine.isEmpty() ? "Stopped" : "Started", List.of(machine), true, "");
+                id,
+                "",
+                "",
+                machine.isEmpty() ? "Stopped" : "Started",
+                machine.isEmpty() ? List.of() : List.of(machine),
+                true,
+                "");
     }
 
     private MachineStatus status(String machine) {
@@ -386,7 +406,8 @@ final class FakeCluster implements Cluster {
                         servers(machine),
                         0);
         ProxyStatus proxy =
-                new ProxyStatus(1, List.of(), 0, 0, 0, List.of(), List.of(backend), List.of());
+                new ProxyStatus(
+                        1, List.of(), 0, 0, 0, List.of(), List.of(backend), List.of(), List.of());
         return new MachineStatus(
                 machine,
                 !offline.contains(machine) && !silent.contains(machine),

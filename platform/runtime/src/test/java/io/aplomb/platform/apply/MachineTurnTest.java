@@ -185,7 +185,8 @@ class MachineTurnTest {
         cluster.sick.add("web-n1-8080");
 
         assertThat(run(Maintenance.of(1, ORDER)).failure())
-                .contains("the others could not do without it: web-n1-8080 is DOWN");
+                .contains(
+                        "the others could not do without it: The instance web-n1-8080 of web fails");
         assertThat(cluster.log).containsExactly("w REPORTING");
     }
 

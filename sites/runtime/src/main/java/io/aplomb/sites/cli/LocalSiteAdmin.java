@@ -153,11 +153,14 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
                     "  " + Suggestions.advice(destination, names));
         }
         Moves.move(call, site, destination);
+        Moves.awaitService(call);
     }
 
     @Override
     public Takeover takeOver(Takeover.Consent consent)
             throws CommandFailure, IOException, InterruptedException {
-        return Moves.takeOver(call, consent);
+        Takeover takeover = Moves.takeOver(call, consent);
+        Moves.awaitService(call);
+        return takeover;
     }
 }

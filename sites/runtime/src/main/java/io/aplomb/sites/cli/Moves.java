@@ -49,6 +49,8 @@ final class Moves {
 
     private static final long ANSWER_POLL_MS = 50;
 
+    private static final long VERDICT_POLL_MS = 250;
+
     private Moves() {}
 
     /**
@@ -82,6 +84,36 @@ final class Moves {
             found.sentences().forEach(each -> call.progress("Warning: " + each));
         } catch (IOException failed) {
             call.progress("Warning: the databases could not be examined: " + failed.getMessage());
+        }
+    }
+
+    /**
+     * Waits for the status of the site that has the ticket to say that it serves. The move is
+     * complete in any case, so an outage is a warning.
+     */
+    static void awaitService(SiteCall call)
+            throws CommandFailure, IOException, InterruptedException {
+        Pairing site = call.store().pairing();
+        String holder = site.ticket().holder();
+        Poll poll = new Poll(READY_LIMIT, VERDICT_POLL_MS);
+        try {
+            List<String> outages;
+            do {
+                Sites.Warnings found =
+                        site.step().holdsTicket()
+                                ? call.sites().outages()
+                                : call.sites().member().callPeer(Sites.OUTAGES, Operation.EMPTY);
+                outages = found.sentences();
+            } while (!outages.isEmpty() && poll.pause());
+            outages.forEach(
+                    text ->
+                            call.progress(
+                                    "Warning: %s has the ticket, but does not serve: %s"
+                                            .formatted(holder, text)));
+        } catch (IOException failed) {
+            call.progress(
+                    "Warning: the status of %s is unknown: %s"
+                            .formatted(holder, failed.getMessage()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.sites.node;
 
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Transport;
@@ -15,7 +16,11 @@ import java.nio.file.Path;
  * @param transport the channel to the machines of this cluster
  */
 public record Services(
-        Path state, Transport transport, LocalServers databases, ConfigurationFiles files) {
+        Path state,
+        Transport transport,
+        LocalServers databases,
+        ConfigurationFiles files,
+        Verdicts verdicts) {
 
     /** The database servers of this machine. */
     public interface LocalServers {
@@ -33,6 +38,13 @@ public record Services(
          * @throws IOException if it is refused or reverted
          */
         void replace(String name, String text, String author) throws IOException;
+    }
+
+    /** The source of the verdict that {@code aplomb status} shows. */
+    public interface Verdicts {
+
+        /** Returns the verdict on this site. It blocks while it asks the machines. */
+        PlatformVerdict current() throws IOException;
     }
 
     /** Returns the client of the database servers. */

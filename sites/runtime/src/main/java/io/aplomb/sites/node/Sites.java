@@ -1,6 +1,7 @@
 package io.aplomb.sites.node;
 
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Membership;
@@ -69,6 +70,10 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** The other site's request for the {@link #switchoverWarnings}. */
     public static final Operation<Empty, Warnings> WARNINGS =
             new Operation<>("site-link.switchover-warnings", Empty.class, Warnings.class);
+
+    /** The other site's request for the {@link #outages}. */
+    public static final Operation<Empty, Warnings> OUTAGES =
+            new Operation<>("site-link.outages", Empty.class, Warnings.class);
 
     static final Operation<SiteReport, SiteReport> EXCHANGE =
             new Operation<>("site-link.exchange", SiteReport.class, SiteReport.class);
@@ -289,6 +294,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                 .on(HAND_OVER, this::handOver)
                 .on(CATCH_UP, _ -> catchUp())
                 .on(WARNINGS, _ -> switchoverWarnings())
+                .on(OUTAGES, _ -> outages())
                 .on(TEXT, this::text)
                 .handle(request);
     }
@@ -301,10 +307,21 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return request.is(Arbitrator.ARBITRATE) || isPeer(fingerprint);
     }
 
-    /** What the databases of the active site lose in a switchover, as sentences. */
+    /** The warnings for the caller of a move, as sentences. */
     public record Warnings(List<String> sentences) {}
 
-    /** Examines the databases of this site before it hands over. It changes nothing. */
+    /** Returns why this site does not serve, according to its status; nothing if it serves. */
+    public Warnings outages() throws IOException {
+        PlatformVerdict verdict = services().verdicts().current();
+        return new Warnings(
+                switch (verdict.state()) {
+                    case SERVING -> List.of();
+                    case DOWN -> List.of(verdict.problems().getFirst().withCommand());
+                    case STANDBY, UNKNOWN -> List.of("its state is " + verdict.state());
+                });
+    }
+
+    /** Returns what the databases of this site would lose if it handed over. It changes nothing. */
     public Warnings switchoverWarnings() throws IOException {
         List<String> sentences = new ArrayList<>();
         LocalItems items = member().items(new SiteStore(attachment().node()).pairing());

@@ -75,6 +75,9 @@ final class SimulatedDaemon implements ClusterNode, Environment {
                         _ -> site.database.kill(machine),
                         (_, _, _) -> {
                             throw new UnsupportedOperationException();
+                        },
+                        () -> {
+                            throw new UnsupportedOperationException();
                         }));
     }
 

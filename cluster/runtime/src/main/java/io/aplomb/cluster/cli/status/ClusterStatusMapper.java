@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the cluster state to the cluster section of the platform snapshot. */
 public final class ClusterStatusMapper {
@@ -168,19 +169,11 @@ public final class ClusterStatusMapper {
                         .flatMap(element -> instances(element, ""))
                         .toList();
         // The stopped instances of a clone are equal.
-        IdentityHashMap<Instance, String> failures = new IdentityHashMap<>();
+        IdentityHashMap<Instance, StatusReport.Failure> failures = new IdentityHashMap<>();
         for (StatusReport.Failure failure : report.failures()) {
-            owner(failure, instances)
-                    .ifPresent(
-                            owner ->
-                                    failures.put(
-                                            owner,
-                                            new Operation(failure.entry())
-                                                    .failure(failure.resource(), failure.node())));
+            owner(failure, instances).ifPresent(owner -> failures.put(owner, failure));
         }
-        return instances.stream()
-                .map(each -> status(each, failures.getOrDefault(each, "")))
-                .toList();
+        return instances.stream().map(each -> status(each, failures.get(each))).toList();
     }
 
     private static Stream<Instance> instances(Element element, String container) {
@@ -204,8 +197,14 @@ public final class ClusterStatusMapper {
                 .or(() -> named.stream().findFirst());
     }
 
-    private static ResourceStatus status(Instance instance, String failure) {
+    private static ResourceStatus status(
+            Instance instance, StatusReport.@Nullable Failure failure) {
         Element element = instance.element();
+        String text =
+                failure == null
+                        ? ""
+                        : new Operation(failure.entry())
+                                .failure(failure.resource(), failure.node());
         return new ResourceStatus(
                 element.id(),
                 element.attribute("resource_agent", ""),
@@ -213,7 +212,8 @@ public final class ClusterStatusMapper {
                 element.attribute("role", ""),
                 instance.nodes(),
                 is(element, "managed"),
-                problem(element, failure));
+                problem(element, text),
+                failure != null && new Operation(failure.entry()).isHardError());
     }
 
     private static String problem(Element resource, String failure) {

@@ -7,11 +7,18 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Formats one entry of an operation history. */
 record Operation(Element entry) {
     private static final DateTimeFormatter UTC =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
+
+    /** The OCF exit codes from "invalid parameter" to "not configured". */
+    private static final Set<Integer> HARD_EXIT_CODES = Set.of(2, 3, 4, 5, 6);
+
+    /** The execution statuses "not supported", "hard error", "fatal error" and "not installed". */
+    private static final Set<Integer> HARD_STATUSES = Set.of(3, 5, 6, 7);
 
     int number(String attribute) {
         return (int) longNumber(attribute);
@@ -77,6 +84,13 @@ record Operation(Element entry) {
                     .append(')');
         }
         return line.toString();
+    }
+
+    /** Returns whether it has failed in a way that a retry on the same node cannot correct. */
+    boolean isHardError() {
+        return number("op-status") == 0
+                ? HARD_EXIT_CODES.contains(number("rc-code"))
+                : HARD_STATUSES.contains(number("op-status"));
     }
 
     /** Returns a short description of a failure. */

@@ -56,12 +56,16 @@ final class ClusterStatusMapperTest {
 
     /** Returns the instances that have trouble, after a failed start on b and this operation. */
     private static List<ResourceStatus> troubled(String lastOnB) {
+        return troubled(lastOnB, 1);
+    }
+
+    private static List<ResourceStatus> troubled(String lastOnB, int exitCode) {
         String status =
                 node(1, "a", operation("web_last_0", "start", 1, 0))
                         + node(
                                 2,
                                 "b",
-                                operation("web_last_failure_0", "start", 1, 1),
+                                operation("web_last_failure_0", "start", 1, exitCode),
                                 operation("web_last_0", lastOnB, 2, 0));
         Element cib =
                 CibReader.read(CIB.formatted(status), "cib.xml", new Diagnostics()).orElseThrow();
@@ -69,6 +73,12 @@ final class ClusterStatusMapperTest {
                 ClusterStatusMapper.resources(StatusSnapshot.of(cib, Instant.EPOCH).report());
         assertThat(all).hasSize(2);
         return all.stream().filter(each -> !each.trouble().isEmpty()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "5, true"})
+    void failedStart_isAHardError_onlyIfARetryCannotCorrectIt(int exitCode, boolean hard) {
+        assertThat(troubled("stop", exitCode)).map(ResourceStatus::hardError).containsExactly(hard);
     }
 
     @ParameterizedTest

@@ -146,14 +146,17 @@ public record Drill(
     }
 
     private Optional<String> readinessProblem(List<Page> pages) throws IOException {
-        Stream<String> failures =
+        // The requests come first, because only a success ends an earlier verdict on the requests.
+        List<String> failures =
                 pages.stream()
                         .flatMap(
                                 page ->
                                         RequestLoad.fetch(page)
                                                 .map(text -> page.url() + ": " + text)
-                                                .stream());
-        return Stream.concat(Health.problems(desired, cluster.snapshot()).stream(), failures)
+                                                .stream())
+                        .toList();
+        return Stream.concat(
+                        Health.problems(desired, cluster.snapshot()).stream(), failures.stream())
                 .findFirst();
     }
 

@@ -1,7 +1,7 @@
 package io.aplomb.platform.drill.run;
 
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.platform.apply.Applier;
-import io.aplomb.platform.apply.Observer;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.drill.Invariants;
 import io.aplomb.platform.drill.RandomRounds;
@@ -9,7 +9,6 @@ import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportText;
 import io.aplomb.platform.drill.Round;
 import io.aplomb.platform.drill.WriteLedger;
-import io.aplomb.platform.plan.Redundancy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -196,13 +195,9 @@ public final class RandomDrill {
             lab.saveLogs(logs);
             note.accept("The logs are in " + logs);
             if (!trial.problem().isEmpty()) {
-                new Redundancy(site.cluster().snapshot(), new Observer(site.cluster()).cib())
+                PlatformVerdict.of(site.cluster().snapshot())
                         .shortfalls()
-                        .forEach(
-                                each ->
-                                        note.accept(
-                                                "The platform says: %s; run %s"
-                                                        .formatted(each.text(), each.advice())));
+                        .forEach(each -> note.accept("The platform says: " + each.withCommand()));
             }
         } catch (IOException failed) {
             note.accept("Warning: " + failed.getMessage());
