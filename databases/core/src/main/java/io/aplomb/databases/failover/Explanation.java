@@ -1,6 +1,5 @@
 package io.aplomb.databases.failover;
 
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
@@ -86,7 +85,7 @@ public final class Explanation {
         Set<String> voters = set.voters().nodes();
         if (set.voters().allowFailover()) {
             String commit =
-                    set.settings().engine() == Engine.VALKEY
+                    set.settings().engine().isAsynchronous()
                             ? "Replication is asynchronous, so a failure can lose the last writes."
                             : "A commit succeeds once %s has it."
                                     .formatted(String.join(" or ", voters));

@@ -10,7 +10,10 @@ import io.aplomb.databases.model.ReplicaSet;
 public sealed interface Planner permits NodePlanner, GaleraPlanner {
     /** Creates the planner of a node. */
     static Planner of(Engine engine, String self) {
-        return engine == Engine.GALERA ? new GaleraPlanner(self) : new NodePlanner(self);
+        return switch (engine.replication()) {
+            case GROUP -> new GaleraPlanner(self);
+            case SYNCHRONOUS, ASYNCHRONOUS -> new NodePlanner(self);
+        };
     }
 
     /**

@@ -143,7 +143,7 @@ final class Requests {
 
     static ReplicaSet setOption(ReplicaSet set, Change.SetOption change) throws RefusedException {
         Engine engine = set.settings().engine();
-        if (engine == Engine.VALKEY && !change.option().appliesTo(engine)) {
+        if (!engine.isSql() && !change.option().appliesTo(engine)) {
             throw new RefusedException(change.option().label() + " does not apply to Valkey");
         }
         return set.with(set.settings().with(change.option(), change.value()));

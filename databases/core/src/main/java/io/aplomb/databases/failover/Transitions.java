@@ -1,7 +1,6 @@
 package io.aplomb.databases.failover;
 
 import io.aplomb.base.RefusedException;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
@@ -149,7 +148,7 @@ public final class Transitions {
                         nowMs,
                         Kind.PROTECTED,
                         set.primary(),
-                        set.settings().engine() == Engine.VALKEY
+                        set.settings().engine().isAsynchronous()
                                 ? "a replica is up to date"
                                 : "a replica has every write")
                 : changed;

@@ -1,7 +1,6 @@
 package io.aplomb.databases.failover;
 
 import io.aplomb.base.RefusedException;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry.Kind;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Member.State;
@@ -59,7 +58,7 @@ public final class UpgradeTransitions {
     }
 
     private static void requireApplicable(ReplicaSet set, boolean paused) throws RefusedException {
-        if (set.settings().engine() != Engine.POSTGRESQL) {
+        if (!set.settings().engine().isPostgresql()) {
             throw new RefusedException(
                     "only PostgreSQL needs this command; install the new packages, and run: aplomb db restart "
                             + set.name());

@@ -35,12 +35,12 @@ public record Credential(
             all.add(of(each.previousSecret(), Kind.PREVIOUS, settings, Optional.of(each)));
         }
         all.add(of(settings.loginSecret(), Kind.REPLICATION, settings, Optional.empty()));
-        if (settings.engine() == Engine.GALERA) {
+        if (settings.engine().isGroup()) {
             all.add(of(settings.replicationSecret(), Kind.GROUP_KEY, settings, Optional.empty()));
         }
         all.removeIf(each -> !secrets.contains(each.name));
         String keys = "db-" + settings.name() + "-tls";
-        if (!secrets.contains(keys) && settings.engine() != Engine.VALKEY) {
+        if (!secrets.contains(keys) && settings.engine().isSql()) {
             all.add(of(keys, Kind.SERVER_KEYS, settings, Optional.empty()));
         }
         return all;

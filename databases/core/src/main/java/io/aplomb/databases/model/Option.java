@@ -82,7 +82,7 @@ public enum Option implements Setting {
 
     /** Returns whether the option has an effect with an engine. */
     public boolean appliesTo(Engine engine) {
-        if (engine == Engine.VALKEY
+        if (!engine.isSql()
                 && EnumSet.of(
                                 CONFIGURATION_FILE,
                                 DATABASE,
@@ -93,9 +93,9 @@ public enum Option implements Setting {
             return false;
         }
         if (this == MAJOR_VERSION) {
-            return engine == Engine.POSTGRESQL;
+            return engine.isPostgresql();
         }
-        return engine == Engine.GALERA
+        return engine.isGroup()
                 ? this != ON_LAST_REPLICA_LOST
                 : this != GROUP_PORT && this != ARBITRATOR;
     }

@@ -24,7 +24,7 @@ public record OwnedDatabase(String name, String user, String secret, List<String
 
     /** Returns the database that the setup of a set creates, if there is one. */
     public static Optional<OwnedDatabase> of(Settings settings) {
-        if (settings.engine() == Engine.VALKEY) {
+        if (!settings.engine().isSql()) {
             return Optional.of(
                     new OwnedDatabase("0", "default", settings.text(Option.PASSWORD_SECRET)));
         }

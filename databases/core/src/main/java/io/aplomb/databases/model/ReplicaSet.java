@@ -67,7 +67,7 @@ public record ReplicaSet(
 
     /** Returns whether the set is a Galera cluster, whose primary is its one writer. */
     public boolean isGalera() {
-        return settings.engine() == Engine.GALERA;
+        return settings.engine().isGroup();
     }
 
     /** Returns whether this site does not hold the ticket, so that no member may accept writes. */

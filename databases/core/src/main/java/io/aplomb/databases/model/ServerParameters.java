@@ -45,7 +45,7 @@ public final class ServerParameters {
 
     /** Returns whether Aplomb sets a parameter itself, or depends on its value. */
     public static boolean isReserved(Engine engine, String name) {
-        return (engine == Engine.POSTGRESQL ? RESERVED : RESERVED_IN_MYSQL).matcher(name).matches();
+        return (engine.isPostgresql() ? RESERVED : RESERVED_IN_MYSQL).matcher(name).matches();
     }
 
     /**
@@ -55,7 +55,7 @@ public final class ServerParameters {
      */
     public static Optional<String> problem(
             Engine engine, String name, String value, boolean linked) {
-        if (engine == Engine.VALKEY) {
+        if (!engine.isSql()) {
             return ValkeyParameter.problem(name, value);
         }
         if (!name.matches("[a-z][a-z0-9_.]*") || !value.matches("[^'\\\\\\p{Cntrl}]+")) {
@@ -63,7 +63,7 @@ public final class ServerParameters {
                     "'%s' needs a name in lower case, and a value without quotes or backslashes"
                             .formatted(name));
         }
-        boolean postgresql = engine == Engine.POSTGRESQL;
+        boolean postgresql = engine.isPostgresql();
         if (isReserved(engine, name)
                 || (name.equals("wal_level") && value.equalsIgnoreCase("minimal"))) {
             return Optional.of(

@@ -68,10 +68,11 @@ public record Settings(
         return switch (text(Option.ROLE_PORT)) {
             case "off" -> OptionalInt.empty();
             case "" ->
-                    engine == Engine.VALKEY
-                            ? OptionalInt.empty()
-                            : OptionalInt.of(
-                                    engine == Engine.POSTGRESQL ? PATRONI_PORT : CLUSTERCHECK_PORT);
+                    switch (engine.protocol()) {
+                        case POSTGRESQL -> OptionalInt.of(PATRONI_PORT);
+                        case MYSQL -> OptionalInt.of(CLUSTERCHECK_PORT);
+                        case RESP -> OptionalInt.empty();
+                    };
             default -> OptionalInt.of(number(Option.ROLE_PORT));
         };
     }
@@ -80,7 +81,7 @@ public record Settings(
     public List<Integer> ports() {
         int group = number(Option.GROUP_PORT);
         IntStream server =
-                engine == Engine.GALERA
+                engine.isGroup()
                         ? IntStream.of(port(), group, group + 1, group + 2)
                         : IntStream.of(port());
         return IntStream.concat(server, rolePort().stream()).boxed().toList();
@@ -114,7 +115,7 @@ public record Settings(
      * certificate.
      */
     public String replicationSecret() {
-        return engine == Engine.GALERA ? "db-" + name + "-certificate" : loginSecret();
+        return engine.isGroup() ? "db-" + name + "-certificate" : loginSecret();
     }
 
     /**

@@ -4,7 +4,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;
@@ -85,7 +84,7 @@ final class GaleraSetup {
      * engine. A server uses two more ports for state transfers.
      */
     private static List<String> groupEndpoints(Settings settings, List<String> servers) {
-        if (settings.engine() != Engine.GALERA) {
+        if (!settings.engine().isGroup()) {
             return List.of();
         }
         int port = settings.number(Option.GROUP_PORT);

@@ -4,7 +4,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.command.ClusterWait;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
@@ -73,7 +72,7 @@ record ReplicaChanges(LocalDatabaseAdmin admin, SetStore store) {
                                                 || each.state() == Member.State.STREAMING)
                         .count();
         // At a recovery site, Valkey moves with the applications, which may have one machine.
-        int needed = set.settings().engine() == Engine.VALKEY ? 1 : 2;
+        int needed = set.settings().engine().isAsynchronous() ? 1 : 2;
         if (!set.member(node).isDown() && others < needed) {
             throw CommandFailure.because(
                     "without %s, the data would have no second copy that is up to date"

@@ -63,9 +63,16 @@ final class SetCreation {
         Settings given = settings();
         this.nodes = nodes(given);
         this.settings =
-                given.engine() == Engine.GALERA
+                given.engine().isGroup()
                         ? GaleraSetup.withArbitrator(given, nodes, cluster)
                         : given;
+    }
+
+    private boolean isKnownToAllMachines(Engine engine) {
+        return switch (engine) {
+            case POSTGRESQL, MARIADB, MYSQL, GALERA -> true;
+            case VALKEY -> cluster.clusterVersion().number() >= ClusterVersion.VALKEY;
+        };
     }
 
     private Settings settings() throws CommandFailure {
@@ -80,7 +87,7 @@ final class SetCreation {
                                         CommandFailure.because(
                                                 "there is no engine '%s'".formatted(label),
                                                 "  " + Suggestions.advice(label, labels)));
-        if (engine == Engine.VALKEY && cluster.clusterVersion().number() < ClusterVersion.VALKEY) {
+        if (!isKnownToAllMachines(engine)) {
             throw CommandFailure.because(
                     "a machine's version of Aplomb does not know Valkey; upgrade all machines first",
                     "  to see their versions: aplomb pcs status --full");
@@ -99,7 +106,7 @@ final class SetCreation {
         String secret = result.text(Option.PASSWORD_SECRET);
         if (OwnedDatabase.of(result).isPresent() && !cluster.secrets().containsKey(secret)) {
             throw CommandFailure.because(
-                    (engine == Engine.VALKEY ? "Valkey" : "--database")
+                    (engine.isSql() ? "--database" : "Valkey")
                             + " needs --password-secret with the name of an existing secret",
                     "  create one: aplomb secret set " + (secret.isEmpty() ? "NAME" : secret));
         }
@@ -119,9 +126,9 @@ final class SetCreation {
         admin.resources().requireOnline(names);
         // A recovery site has its own Valkey, and may have one application machine.
         boolean mayBeAlone =
-                given.engine() == Engine.VALKEY
+                given.engine().isAsynchronous()
                         || (cluster.membership().members().size() == 1
-                                && given.engine() != Engine.GALERA
+                                && !given.engine().isGroup()
                                 && !given.blocksWithoutReplica());
         if (names.size() < (mayBeAlone ? 1 : 2) || Set.copyOf(names).size() != names.size()) {
             throw CommandFailure.because("--machines takes two or more different nodes");
@@ -162,7 +169,7 @@ final class SetCreation {
             return finishExisting();
         }
         Map<String, Inspection> found = inspect(Member.Request.ADOPT, nodes.getFirst());
-        if (settings.engine() == Engine.GALERA) {
+        if (settings.engine().isGroup()) {
             GaleraSetup.requireOneCluster(found);
             return create(planned(Member.Request.ADOPT, primary()));
         }
@@ -262,7 +269,7 @@ final class SetCreation {
                 errors.add(node + ": " + failed.getMessage());
             }
         }
-        if (settings.engine() == Engine.GALERA) {
+        if (settings.engine().isGroup()) {
             errors.addAll(GaleraSetup.inspectArbitrator(admin, planned(request, primary)));
         }
         if (distinct(found, Inspection::version) > 1) {
@@ -300,8 +307,7 @@ final class SetCreation {
             Settings theirs = other.settings();
             // Valkey's default directory has the name of its set.
             boolean ownDirectory =
-                    settings.engine() == Engine.VALKEY
-                            && settings.text(Option.DATA_DIRECTORY).isEmpty();
+                    !settings.engine().isSql() && settings.text(Option.DATA_DIRECTORY).isEmpty();
             boolean sameData =
                     !ownDirectory
                             && theirs.engine().defaultPort() == settings.engine().defaultPort()
@@ -391,9 +397,7 @@ final class SetCreation {
         if (!cluster.secrets().containsKey(name)) {
 
             String value =
-                    settings.engine() == Engine.GALERA
-                            ? GaleraSetup.newCredentials()
-                            : newPassword();
+                    settings.engine().isGroup() ? GaleraSetup.newCredentials() : newPassword();
             admin.setSecret(name, value);
         }
     }

@@ -260,9 +260,12 @@ public record SetStatus(
                             notes(each)));
         }
         String protection =
-                engine.equals(Engine.GALERA.label()) || engine.equals(Engine.VALKEY.label())
-                        ? "another server can take over"
-                        : "every write is on a replica";
+                switch (Engine.of(engine)
+                        .map(Engine::replication)
+                        .orElse(Engine.Replication.ASYNCHRONOUS)) {
+                    case SYNCHRONOUS -> "every write is on a replica";
+                    case GROUP, ASYNCHRONOUS -> "another server can take over";
+                };
         String safety = protectedByReplica ? protection : "NO AUTOMATIC FAILOVER";
         if (phase == DatabasePhase.STANDBY || phase == DatabasePhase.SUSPENDED) {
             safety = "this site does not hold the ticket";

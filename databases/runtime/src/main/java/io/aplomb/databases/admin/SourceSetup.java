@@ -2,7 +2,6 @@ package io.aplomb.databases.admin;
 
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.node.SetStore;
 import java.io.IOException;
@@ -17,7 +16,7 @@ public final class SourceSetup {
      */
     public static void prepare(LocalDatabaseAdmin admin, SetStore store)
             throws CommandFailure, IOException, InterruptedException {
-        if (store.set().settings().engine() == Engine.VALKEY) {
+        if (store.set().settings().engine().isAsynchronous()) {
             throw CommandFailure.because(
                     "Valkey cannot be copied to another site", "  create a set of its own there");
         }

@@ -36,7 +36,7 @@ final class RoleChecks {
         String query = Objects.requireNonNullElse(request.group(3), "");
         boolean passes = passes(request.group(2), query, engine, role);
         String status = passes ? "200 OK" : "503 Service Unavailable";
-        if (engine == Engine.POSTGRESQL) {
+        if (engine.isPostgresql()) {
             return response(
                     status + "\r\nContent-Type: application/json",
                     method.equals("GET") ? json(role) : "");
@@ -58,7 +58,7 @@ final class RoleChecks {
             case "/health" -> role.running();
             case "/liveness", "/patroni" -> true;
             // The clustercheck script ignores the path.
-            default -> primary && engine != Engine.POSTGRESQL;
+            default -> primary && !engine.isPostgresql();
         };
     }
 

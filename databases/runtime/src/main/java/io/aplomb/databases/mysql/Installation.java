@@ -1,6 +1,5 @@
 package io.aplomb.databases.mysql;
 
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
@@ -53,7 +52,7 @@ record Installation(
         Path server =
                 program(
                         directories,
-                        environment.settings().engine() == Engine.MYSQL ? "mysqld" : "mariadbd");
+                        environment.settings().engine().isMariadb() ? "mariadbd" : "mysqld");
         Account account = Account.of("mysql");
         List<String> defaults =
                 environment.path(Option.CONFIGURATION_FILE).stream()

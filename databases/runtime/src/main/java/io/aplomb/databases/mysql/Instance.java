@@ -1,7 +1,6 @@
 package io.aplomb.databases.mysql;
 
 import io.aplomb.cluster.pki.HostIdentity;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
@@ -61,9 +60,9 @@ final class Instance {
         this.installation = installation;
         this.data = new DataDirectory(installation.account(), installation.data());
         this.dialect =
-                environment.settings().engine() == Engine.MYSQL
-                        ? new MysqlDialect(installation, data)
-                        : new MariadbDialect(installation, data);
+                environment.settings().engine().isMariadb()
+                        ? new MariadbDialect(installation, data)
+                        : new MysqlDialect(installation, data);
     }
 
     Environment environment() {

@@ -3,7 +3,6 @@ package io.aplomb.databases.mysql;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
@@ -84,7 +83,7 @@ public final class MysqlServer implements DatabaseServer {
 
         createReplicationAccount(session);
         createApplication(instance, session);
-        if (environment.settings().engine() != Engine.MYSQL) {
+        if (environment.settings().engine().isMariadb()) {
             new SystemTables(instance).recordVersion();
         }
         String identity = UUID.randomUUID().toString();
@@ -304,7 +303,7 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         new Follower(instance, upstream).run();
-        if (environment.settings().engine() != Engine.MYSQL) {
+        if (environment.settings().engine().isMariadb()) {
             new SystemTables(instance).upgrade();
         }
         replica.attached();

@@ -59,8 +59,7 @@ record SetCatalog(ClusterNode node, AgentPaths paths, Predicate<String> started)
             return Optional.empty();
         }
         ReplicaSet set = new SetStore(node, name).set();
-        if (set.settings().engine() != Engine.POSTGRESQL
-                || !(set.phase() instanceof Phase.Serving)) {
+        if (!set.settings().engine().isPostgresql() || !(set.phase() instanceof Phase.Serving)) {
             return Optional.empty();
         }
         return set.replicas().stream()

@@ -140,7 +140,7 @@ public final class PlatformTopology {
             services.add(new ServicePlan("repository", MOUNT_REPOSITORY, true, Optional.empty()));
         }
         if (site.database()
-                .filter(each -> each.scheme().equals("postgresql") && each.on().contains(name))
+                .filter(each -> each.engine().isPostgresql() && each.on().contains(name))
                 .isPresent()) {
             files.add(new PlacedFile(POSTGRESQL, new FileSource.Resource("common/postgresql.sh")));
             services.add(

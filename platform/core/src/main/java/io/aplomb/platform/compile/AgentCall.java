@@ -1,7 +1,6 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.cluster.pcs.ShellQuoting;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Deployment;
@@ -356,7 +355,7 @@ record AgentCall(
         String server =
                 "%s://%s:%s@127.0.0.1:%d/"
                         .formatted(
-                                database.engine() == Engine.POSTGRESQL ? "postgresql" : "mysql",
+                                database.engine().isPostgresql() ? "postgresql" : "mysql",
                                 name,
                                 password,
                                 Database.LOCAL_PORT);

@@ -1,7 +1,6 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
@@ -206,7 +205,7 @@ public record DataOperations(Platform platform) {
      * binary log unless its option files ask for one.
      */
     private static Map<String, String> archive(Database database) {
-        return database.engine() == Engine.GALERA
+        return database.engine().isGroup()
                 ? Map.of(JobOption.ARCHIVE_EVERY.label(), "off")
                 : Map.of();
     }

@@ -1,7 +1,6 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.base.net.InternalPort;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.platform.model.Application;
@@ -131,7 +130,7 @@ public record NetworkPolicy(
                 new Settings(Database.SET, database.engine(), Map.of())
                         .with(Option.PORT, Integer.toString(database.port()));
         if (!database.on().contains(machine)) {
-            return database.engine() == Engine.GALERA && !platform.nodes().contains(machine)
+            return database.engine().isGroup() && !platform.nodes().contains(machine)
                     ? List.of(InternalPort.tcp(Integer.parseInt(settings.text(Option.GROUP_PORT))))
                     : List.of();
         }

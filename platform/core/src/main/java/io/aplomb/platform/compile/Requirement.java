@@ -142,7 +142,7 @@ public record Requirement(
         }
 
         void phpDriver(List<String> on, Engine engine) {
-            boolean postgresql = engine == Engine.POSTGRESQL;
+            boolean postgresql = engine.isPostgresql();
             String module = postgresql ? "pgsql.so" : "mysqli.so";
             install(
                     on,
@@ -175,7 +175,7 @@ public record Requirement(
                 case MARIADB, GALERA ->
                         install(on, "mariadb-server", "mariadbd", "/usr/libexec/mariadbd");
             }
-            if (database.engine() == Engine.GALERA) {
+            if (database.engine().isGroup()) {
                 install(
                         on,
                         "galera-4",
@@ -225,7 +225,7 @@ public record Requirement(
                 install(platform.nodes(), "openssh-client", "ssh");
             }
             platform.database()
-                    .filter(each -> each.engine() == Engine.MARIADB)
+                    .filter(each -> each.engine().isMariadb() && !each.engine().isGroup())
                     .ifPresent(each -> install(each.on(), "mariadb-backup", "mariadb-backup"));
         }
     }

@@ -28,8 +28,8 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                         (name, given) ->
                                 ServerParameters.problem(engine, name, given.text(), linked)
                                         .ifPresent(problem -> yaml.error(given.at(), problem)));
-        boolean moveSessions = value.flag("move-sessions", engine == Engine.POSTGRESQL);
-        if (moveSessions && engine != Engine.POSTGRESQL) {
+        boolean moveSessions = value.flag("move-sessions", engine.isPostgresql());
+        if (moveSessions && !engine.isPostgresql()) {
             yaml.error(
                     value.at("move-sessions"),
                     "only PostgreSQL's sessions can be moved",
@@ -50,7 +50,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
     private void checkOnlyServer(Value value, Engine engine) {
         if (!machines.isOneMachine()) {
             yaml.error(value.at("on"), "a replicated database needs two servers", "add a machine");
-        } else if (engine == Engine.GALERA) {
+        } else if (engine.isGroup()) {
             yaml.error(value.at("engine"), "Galera needs two servers", "use mariadb");
         } else if ("block".equals(value.pairs("options").get("on-last-replica-lost"))) {
             yaml.error(

@@ -2,7 +2,6 @@ package io.aplomb.platform.file;
 
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.yaml.YamlReader;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.platform.job.Schedule;
 import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
@@ -52,7 +51,7 @@ record DeploymentReader(YamlReader yaml, Value application) {
     /** Checks that the platform has what these keys need. */
     void check(Platform platform) {
         require(
-                platform.database().filter(each -> each.engine() == Engine.POSTGRESQL).isPresent(),
+                platform.database().filter(each -> each.engine().isPostgresql()).isPresent(),
                 "extensions",
                 "a PostgreSQL database",
                 "remove it");

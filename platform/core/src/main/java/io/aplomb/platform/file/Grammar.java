@@ -396,7 +396,7 @@ final class Grammar {
                             "engine",
                             new Choice(
                                     Arrays.stream(Engine.values())
-                                            .filter(engine -> engine != Engine.VALKEY)
+                                            .filter(Engine::isSql)
                                             .map(Engine::label)
                                             .toList()),
                             "The database server."),

@@ -54,14 +54,13 @@ public record Database(
 
     /** Returns the scheme of the engine's URLs, which is also its JDBC subprotocol. */
     public String scheme() {
-        return engine == Engine.GALERA ? Engine.MARIADB.label() : engine.label();
+        return engine.ofCopy().label();
     }
 
     /** Returns the copy on a recovery site's servers, which for Galera is a plain MariaDB. */
     public Database movedTo(List<String> machines) {
-        Engine copy = engine == Engine.GALERA ? Engine.MARIADB : engine;
         return new Database(
-                copy,
+                engine.ofCopy(),
                 machines,
                 name,
                 port,

@@ -5,7 +5,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.model.Credential;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
@@ -67,7 +66,7 @@ public final class PasswordRotation {
     public void run(boolean force) throws CommandFailure, IOException, InterruptedException {
         check(force);
         String set = credential.set();
-        boolean onePassword = credential.engine() == Engine.POSTGRESQL;
+        boolean onePassword = credential.engine().isPostgresql();
         if (cluster.databases().isPasswordChanged(set, database)) {
             out.accept("finish the interrupted change");
         } else {

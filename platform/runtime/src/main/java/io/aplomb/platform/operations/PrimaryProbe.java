@@ -18,7 +18,12 @@ record PrimaryProbe(String set, Engine engine, String host, int port) {
 
     /** Returns the fault of a server that accepts no connection. It blocks for some seconds. */
     Optional<MeasuredFault> check() throws InterruptedException {
-        String monitor = engine == Engine.POSTGRESQL ? "postgresql.monitor" : "mysql.monitor";
+        String monitor =
+                switch (engine.protocol()) {
+                    case POSTGRESQL -> "postgresql.monitor";
+                    case MYSQL -> "mysql.monitor";
+                    case RESP -> "tcp.monitor";
+                };
         try {
             Probe probe =
                     Probes.of(

@@ -72,6 +72,17 @@ class TidyTest {
     }
 
     @Test
+    void mainCode_comparesWithNoDatabaseEngine() {
+        assertThat(
+                        linesOf(
+                                path -> isJava(path) && path.toString().contains("src/main/"),
+                                Pattern.compile("[=!]= Engine\\.[A-Z]+\\b"),
+                                "= Engine."))
+                .as("use a property of the engine, or a switch")
+                .isEmpty();
+    }
+
+    @Test
     void types_areNamedForWhatTheyAre() {
         assertThat(linesOf(TidyTest::isJava, DUMPING_GROUND, "Util", "Manager", "Helper", "Common"))
                 .isEmpty();

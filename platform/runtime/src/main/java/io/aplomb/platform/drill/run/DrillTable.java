@@ -64,7 +64,7 @@ final class DrillTable implements DrillData {
     }
 
     private boolean isPostgresql() {
-        return database.scheme().equals("postgresql");
+        return database.engine().isPostgresql();
     }
 
     private Connection connect(DrillSite site, String server) throws SQLException {
