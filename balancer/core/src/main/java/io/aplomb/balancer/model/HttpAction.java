@@ -227,6 +227,9 @@ public sealed interface HttpAction {
      */
     record LimitRequests() implements HttpAction {}
 
+    /** {@code set-buffering}: keeps a slow client from occupying a server. */
+    record SetBuffering(Buffering requests, Buffering responses) implements HttpAction {}
+
     /** {@code set-max-body}: rejects a longer request body with 413; 0 for no limit. */
     record SetMaxBody(long bytes) implements HttpAction {}
 

@@ -95,19 +95,6 @@ public record NginxScope(
             long retryWindowMs) {}
 
     /**
-     * The buffering of one message body.
-     *
-     * @param fileBytes the limit of the temporary file; 0 to use none
-     * @param directoryBytes the limit of all temporary files of the process in the directory
-     */
-    public record Buffering(
-            boolean enabled,
-            int memoryBytes,
-            long fileBytes,
-            String directory,
-            long directoryBytes) {}
-
-    /**
      * The {@code limit_req} lines.
      *
      * @param logLevel the syslog severity of rejections

@@ -83,7 +83,7 @@ public record NginxSettings(
                         scope ->
                                 Stream.of(
                                         scope.upstream().requests(), scope.upstream().responses()))
-                .map(NginxScope.Buffering::directory)
+                .map(Buffering::directory)
                 .collect(Collectors.toSet());
     }
 }

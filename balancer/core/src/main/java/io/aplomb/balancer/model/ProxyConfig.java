@@ -1,9 +1,11 @@
 package io.aplomb.balancer.model;
 
 import io.aplomb.balancer.expr.pattern.PatternSets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +83,23 @@ public record ProxyConfig(
                 acmeCertificates,
                 parser,
                 settings);
+    }
+
+    /** Returns the directories that may get temporary files. */
+    public Set<String> temporaryDirectories() {
+        if (nginx != null) {
+            return nginx.temporaryDirectories();
+        }
+        Set<String> directories = new HashSet<>();
+        for (Proxy proxy : proxies) {
+            for (Rule<HttpAction> rule : proxy.rules().httpRequest()) {
+                if (rule.action() instanceof HttpAction.SetBuffering(Buffering requests, _)
+                        && requests.enabled()) {
+                    directories.add(requests.directory());
+                }
+            }
+        }
+        return directories;
     }
 
     /** Returns the backend or listen section with this name. */

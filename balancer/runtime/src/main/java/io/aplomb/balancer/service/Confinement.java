@@ -87,14 +87,8 @@ record Confinement(
             rules.add(new Landlock.Rule(Path.of("/"), Landlock.Access.READ));
         }
         if (!rules.isEmpty()) {
-            if (config.nginx() != null) {
-                config.nginx()
-                        .temporaryDirectories()
-                        .forEach(
-                                name ->
-                                        rules.add(
-                                                new Landlock.Rule(
-                                                        Path.of(name), Landlock.Access.MODIFY)));
+            for (String name : config.temporaryDirectories()) {
+                rules.add(new Landlock.Rule(Path.of(name), Landlock.Access.MODIFY));
             }
             writtenFiles(config)
                     .forEach(

@@ -2,6 +2,7 @@ package io.aplomb.balancer.nginx.compile;
 
 import io.aplomb.balancer.expr.value.CompiledRegex;
 import io.aplomb.balancer.expr.value.Regexes;
+import io.aplomb.balancer.model.Buffering;
 import io.aplomb.balancer.model.NginxGzip;
 import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.model.NginxScope;
@@ -37,9 +38,8 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
                             + "(?:.*buffer.*|.*temp_.*|http_version|send_timeout|next_upstream_timeout|ignore_headers|pass_header)");
 
     /** Unlike /tmp, this directory is rarely kept in memory. */
-    private static final String TEMPORARY_DIRECTORY = "/var/tmp";
-
     private static final long TIMEOUT_MS = 60_000;
+
     private static final int PAGE_BYTES = 4 << 10;
     private static final int MAX_MEMORY_BYTES = 64 << 20;
     private static final List<String> PROXIED =
@@ -162,16 +162,19 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
         long directoryBytes = level.bytes("temp_path_max_size", Long.MAX_VALUE, findings);
 
         return new NginxScope.Upstream(
-                new NginxScope.Buffering(
+                new Buffering(
                         buffers && level.isOn(prefix + "request_buffering", true),
                         memory(level.bytes("client_body_buffer_size", 4 * PAGE_BYTES, findings)),
                         Long.MAX_VALUE,
                         directory("client_body_temp_path"),
                         directoryBytes),
-                new NginxScope.Buffering(
+                new Buffering(
                         buffers && level.isOn(prefix + "buffering", true),
                         responseMemory(prefix),
-                        level.bytes(prefix + "max_temp_file_size", 1 << 30, findings),
+                        level.bytes(
+                                prefix + "max_temp_file_size",
+                                Buffering.RESPONSE_FILE_BYTES,
+                                findings),
                         directory(prefix + "temp_path"),
                         directoryBytes),
                 !tokens(prefix + "ignore_headers").contains("x-accel-buffering"),
@@ -208,7 +211,7 @@ record ScopeReader(Level level, UnaryOperator<String> absolute, NginxDiagnostics
     }
 
     private String directory(String name) {
-        return level.value(name).map(ConfigToken::text).map(absolute).orElse(TEMPORARY_DIRECTORY);
+        return level.value(name).map(ConfigToken::text).map(absolute).orElse(Buffering.DIRECTORY);
     }
 
     private @Nullable NginxGzip gzip() throws InvalidLineException {

@@ -555,10 +555,12 @@ final class Exchange {
         }
     }
 
-    /** Returns whether the server is waiting for more of the request body. */
+    /** Returns whether the server or the buffering is waiting for more of the request body. */
     boolean awaitsBody() {
-        return (state == ExchangeState.AWAITING_RESPONSE || download.hasRespondedEarly())
-                && !upload.isFinished();
+        return (state == ExchangeState.AWAITING_RESPONSE
+                        || download.hasRespondedEarly()
+                        || forwarder.isCollectingBody())
+                && !upload.isReceived();
     }
 
     void clientTimedOut() {
@@ -566,7 +568,12 @@ final class Exchange {
             case AWAITING_RESPONSE, AWAITING_CACHE, DISPATCHING ->
                     respondWithError(ErrorKind.BODY_TIMEOUT);
             case FORWARDING -> abandon(ErrorKind.CLIENT_TIMEOUT);
-            case IDLE, RULES, WAITING_FOR_BODY, PAUSED, TARPIT -> {}
+            case WAITING_FOR_BODY -> {
+                if (forwarder.isCollectingBody()) {
+                    onTimeout();
+                }
+            }
+            case IDLE, RULES, PAUSED, TARPIT -> {}
         }
     }
 

@@ -1,15 +1,14 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.model.NginxLog;
-import io.aplomb.balancer.model.NginxScope;
-import io.aplomb.balancer.routing.stream.NginxRequest;
+import io.aplomb.balancer.model.Buffering;
+import io.aplomb.balancer.routing.stream.Stream;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a response that a {@link ServerConnection} has read while the client was not ready
- * for it ({@code proxy_buffering}). The connection receives it later, followed by its own end if
- * that has occurred. Confined to one event loop.
+ * for it ({@code proxy_buffering}, {@code set-buffering}). The connection receives it later,
+ * followed by its own end if that has occurred. Confined to one event loop.
  */
 final class ReadAhead {
     private final ServerConnection connection;
@@ -18,20 +17,11 @@ final class ReadAhead {
     private boolean holding;
     private boolean closed;
 
-    ReadAhead(ServerConnection connection, NginxScope.Buffering limits, NginxRequest request) {
+    ReadAhead(ServerConnection connection, Buffering limits, Stream stream) {
         this.connection = connection;
         this.spool =
-                new Spool(
-                        connection.loop(),
-                        limits,
-                        request.clientAddress(),
-                        this::deliver,
-                        failure ->
-                                request.error(
-                                        NginxLog.CRITICAL,
-                                        "a temporary file failed ("
-                                                + failure
-                                                + ") while reading upstream"));
+                BufferingPolicy.spool(
+                        connection.loop(), limits, stream, "reading upstream", this::deliver);
     }
 
     /** Keeps back further input until {@link #resume}. */
@@ -80,7 +70,7 @@ final class ReadAhead {
             return;
         }
         ByteBuf piece = holding ? null : spool.read();
-        spool.discardIfRead();
+        spool.discardRead();
         connection.read(!spool.isFull());
         Runnable last = end;
         if (piece != null) {

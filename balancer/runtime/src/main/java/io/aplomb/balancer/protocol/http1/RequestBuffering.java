@@ -1,9 +1,7 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.model.NginxLog;
-import io.aplomb.balancer.model.NginxScope;
+import io.aplomb.balancer.model.Buffering;
 import io.aplomb.balancer.routing.reply.ErrorKind;
-import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
@@ -11,8 +9,9 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wait for a whole request body before a server is contacted ({@code proxy_request_buffering}).
- * The server then gets it with a Content-Length. Confined to one event loop.
+ * The wait for a whole request body before a server is contacted ({@code proxy_request_buffering},
+ * {@code set-buffering}). The server then gets it with a Content-Length. Confined to one event
+ * loop.
  */
 final class RequestBuffering {
     private final Exchange exchange;
@@ -33,13 +32,14 @@ final class RequestBuffering {
     }
 
     /** Starts reading the body. Returns false if the request can be sent at once. */
-    boolean start(NginxRequest nginx) {
-        if (!upload.hasBody() || upload.isReceived()) {
+    boolean start() {
+        Buffering limits =
+                upload.hasBody() && !upload.isReceived() ? BufferingPolicy.ofRequest(stream) : null;
+        if (limits == null) {
             return false;
         }
         ClientConnection client = exchange.client();
         HttpHead head = stream.requestBuffer();
-        NginxScope.Buffering limits = nginx.scope().upstream().requests();
         BodyWait.inviteBody(client, head, stream.metrics());
         if (!limits.enabled()
                 || upload.hasStarted()
@@ -47,22 +47,21 @@ final class RequestBuffering {
             return false;
         }
         collecting =
-                new Spool(
+                BufferingPolicy.spool(
                         exchange.session().loop(),
                         limits,
-                        nginx.clientAddress(),
-                        this::onProgress,
-                        failure ->
-                                nginx.error(
-                                        NginxLog.CRITICAL,
-                                        "a temporary file failed ("
-                                                + failure
-                                                + ") while buffering the request body"));
+                        stream,
+                        "buffering the request body",
+                        this::onProgress);
         upload.sendFrom(collecting);
         exchange.enter(ExchangeState.WAITING_FOR_BODY);
         exchange.deadlines().startBodyWait(0);
         collect();
         return true;
+    }
+
+    boolean isCollecting() {
+        return collecting != null && exchange.state() == ExchangeState.WAITING_FOR_BODY;
     }
 
     /** Takes the client's input. Returns false if no body is being collected. */
@@ -75,15 +74,21 @@ final class RequestBuffering {
         for (ByteBuf piece = upload.read(client); piece != null; piece = upload.read(client)) {
             spool.add(piece);
         }
-        if (upload.isRefused() || spool.isUnwritable()) {
+        // A full disk must not stop all uploads, but a client must not be able to avoid the wait.
+        boolean streams = spool.isUnwritable() && !spool.isOverShare() && stream.nginx() == null;
+        if (upload.isRefused() || (spool.isUnwritable() && !streams)) {
             collecting = null;
             // With a 5xx status, a client could make a balancer eject this server.
             ErrorKind unwritable =
                     spool.isOverShare() ? ErrorKind.BODY_TOO_LARGE : ErrorKind.INTERNAL;
             exchange.respondWithError(upload.isRefused() ? upload.failure() : unwritable);
-        } else if (upload.isReceived()) {
+        } else if (upload.isReceived() || streams) {
             collecting = null;
-            Framing.declare(stream.requestBuffer(), spool.size());
+            if (upload.isReceived()) {
+                Framing.declare(stream.requestBuffer(), spool.size());
+            } else {
+                upload.streamRest();
+            }
             client.resumeReading();
             exchange.deadlines().endBodyWait();
             onComplete.run();

@@ -5,7 +5,6 @@ import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.routing.reply.ErrorKind;
 import io.aplomb.balancer.routing.rules.RequestPhases;
 import io.aplomb.balancer.routing.rules.Verdict;
-import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRequest;
@@ -87,8 +86,7 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
 
     /** Starts sending the request to a server of the stream's backend. */
     void dispatch() {
-        NginxRequest nginx = stream.nginx();
-        if (nginx == null || !buffering.start(nginx)) {
+        if (!buffering.start()) {
             connect();
         }
     }
@@ -96,6 +94,10 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
     /** Handles client data if the request body is being buffered. Returns false if it is not. */
     boolean collectBody() {
         return buffering.collect();
+    }
+
+    boolean isCollectingBody() {
+        return buffering.isCollecting();
     }
 
     private void connect() {

@@ -28,6 +28,9 @@ final class RequestUpload implements SplicedBody.Source {
     /** The whole payload, if it is buffered before it is sent. */
     private @Nullable Spool spool;
 
+    /** Whether the spool has only the start of the payload. */
+    private boolean partlySpooled;
+
     private int sentBytes;
     private boolean recording;
     private boolean refused;
@@ -143,6 +146,13 @@ final class RequestUpload implements SplicedBody.Source {
      */
     void sendFrom(Spool payload) {
         spool = payload;
+        partlySpooled = false;
+    }
+
+    /** Makes {@link #pump} send the rest of the body as it arrives, after the queue. */
+    void streamRest() {
+        partlySpooled = true;
+        stopRecording();
     }
 
     private void closeSpool() {
@@ -152,16 +162,27 @@ final class RequestUpload implements SplicedBody.Source {
         }
     }
 
-    private boolean pumpSpool(Spool payload, ServerConnection server) {
+    private boolean pumpSpool(Spool payload, ClientConnection client, ServerConnection server) {
+        boolean chunked = partlySpooled && body.kind() == BodyKind.CHUNKED;
         while (server.isWritable()) {
-            ByteBuf piece = payload.read();
+            ByteBuf piece = partlySpooled && payload.isRead() ? read(client) : payload.read();
             if (piece == null) {
                 break;
             }
-            copy(piece);
-            server.write(piece);
+            if (chunked) {
+                Chunks.write(piece, server::write);
+            } else {
+                copy(piece);
+                server.write(piece);
+            }
         }
-        return !payload.isUnreadable();
+        if (chunked && isFinished()) {
+            server.write(Chunks.last(""));
+        }
+        if (partlySpooled && payload.isRead() && server.isWritable()) {
+            client.resumeReading();
+        }
+        return !payload.isUnreadable() && !refused;
     }
 
     /** Returns whether the client stopped sending before the end of the body. */
@@ -233,7 +254,7 @@ final class RequestUpload implements SplicedBody.Source {
             return true;
         }
         if (spool != null) {
-            return pumpSpool(spool, server);
+            return pumpSpool(spool, client, server);
         }
         ByteBuf in = client.input();
         // A tunnel's last bytes must be queued before its output is shut down.
@@ -292,7 +313,7 @@ final class RequestUpload implements SplicedBody.Source {
 
     @Override
     public long opaqueBytes() {
-        return recording || !copies.isEmpty() ? 0 : body.opaqueBytes();
+        return recording || spool != null || !copies.isEmpty() ? 0 : body.opaqueBytes();
     }
 
     @Override

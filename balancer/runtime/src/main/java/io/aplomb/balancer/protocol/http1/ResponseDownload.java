@@ -1,7 +1,7 @@
 package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.expr.facts.Payload;
-import io.aplomb.balancer.model.NginxScope;
+import io.aplomb.balancer.model.Buffering;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
 import io.aplomb.balancer.routing.cache.CacheTransaction;
@@ -494,21 +494,12 @@ final class ResponseDownload implements SplicedBody.Source {
         bodyForwarded(server, in);
     }
 
-    /**
-     * Stops forwarding until the client is writable. With nginx's buffering, the server need not
-     * wait.
-     */
+    /** Stops forwarding until the client is writable. With buffering, the server need not wait. */
     private void awaitClient(ServerConnection server) {
         NginxRequest nginx = stream.nginx();
-        NginxScope.Buffering limits =
-                nginx == null || body.kind() == BodyKind.TUNNEL || server.isStream()
-                        ? null
-                        : nginx.responseBuffering();
-        if (nginx != null && limits != null) {
-            server.readAhead(limits, nginx);
-        } else {
-            server.pauseReading();
-        }
+        Buffering limits =
+                nginx != null ? nginx.responseBuffering() : BufferingPolicy.ofResponse(stream);
+        server.pauseReading(body.kind() == BodyKind.TUNNEL ? null : limits, stream);
     }
 
     private void countBody(long unreadBytes) {

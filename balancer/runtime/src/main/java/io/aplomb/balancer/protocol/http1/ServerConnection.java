@@ -3,15 +3,14 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.listener.EndOfOutput;
 import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
+import io.aplomb.balancer.model.Buffering;
 import io.aplomb.balancer.model.FastCgiApp;
-import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.netty.Output;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiHandler;
 import io.aplomb.balancer.protocol.fastcgi.FastCgiRequest;
 import io.aplomb.balancer.protocol.http2.StreamChannel;
 import io.aplomb.balancer.protocol.http2.StreamRequest;
 import io.aplomb.balancer.routing.reply.ErrorKind;
-import io.aplomb.balancer.routing.stream.NginxRequest;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.routing.stream.StreamConnection;
 import io.aplomb.balancer.state.Counter;
@@ -426,8 +425,7 @@ final class ServerConnection extends ServerHandler {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof ChannelInputShutdownEvent
-                && (readAhead == null || !readAhead.defers(this::ended))) {
+        if (event instanceof ChannelInputShutdownEvent && !defersEnd(this::ended)) {
             ended();
         }
     }
@@ -438,12 +436,22 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void broken() {
-        if (readAhead != null && readAhead.defers(this::broken)) {
-            ChannelFuture _ = context().close();
-            return;
+        if (!defersEnd(this::broken)) {
+            ended();
+            close();
         }
-        ended();
-        close();
+    }
+
+    /**
+     * Returns whether the action must follow input that was read ahead. The channel is then closed
+     * at once, because a server may keep a thread until it is.
+     */
+    private boolean defersEnd(Runnable action) {
+        if (readAhead == null || !readAhead.defers(action)) {
+            return false;
+        }
+        ChannelFuture _ = context().close();
+        return true;
     }
 
     @Override
@@ -453,8 +461,12 @@ final class ServerConnection extends ServerHandler {
         acknowledgedBefore = 0;
         if (!connected) {
             failed(cause);
-            return;
+        } else if (!defersEnd(() -> broken(cause))) {
+            broken(cause);
         }
+    }
+
+    private void broken(Throwable cause) {
         if (user != null) {
             user.serverError(cause);
         }
@@ -534,16 +546,17 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    void pauseReading() {
-        read(false);
-    }
-
     /**
-     * Delivers no more input until {@link #resumeReading}, but keeps reading within these limits.
+     * Delivers no more input until {@link #resumeReading}, but keeps reading within the limits, if
+     * any.
      */
-    void readAhead(NginxScope.Buffering limits, NginxRequest request) {
+    void pauseReading(@Nullable Buffering limits, Stream stream) {
+        if (limits == null || isStream()) {
+            read(false);
+            return;
+        }
         if (readAhead == null) {
-            readAhead = new ReadAhead(this, limits, request);
+            readAhead = new ReadAhead(this, limits, stream);
         }
         readAhead.hold();
     }

@@ -377,7 +377,7 @@ final class ServerFetch implements Fetch, Dispatch.Owner, ServerUser, LiveSessio
     private void pauseUnlessWanted(QueuedBody queue) {
         if (queue.equals(body) && !queue.isReaderWaiting()) {
             session.loop().disarm(deadline);
-            server().pauseReading();
+            server().pauseReading(BufferingPolicy.ofResponse(stream), stream);
         }
     }
 

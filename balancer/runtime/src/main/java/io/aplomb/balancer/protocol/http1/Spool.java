@@ -1,6 +1,6 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.model.NginxScope;
+import io.aplomb.balancer.model.Buffering;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *  | memory | file | being written | pending |
  * </pre>
+ *
+ * <p>A file that may not grow becomes a ring, in which new bytes replace the discarded ones. The
+ * source thus proceeds at the pace of the reader. If it had to wait until the whole file has been
+ * read, a server could time out.
  */
 final class Spool {
     /** The size of one read, and the amount of unwritten data at which the source should pause. */
@@ -38,7 +42,7 @@ final class Spool {
                     THREADS, Thread.ofPlatform().daemon().name("spool-", 0).factory());
 
     private final Loop loop;
-    private final NginxScope.Buffering limits;
+    private final Buffering limits;
     private final IpAddress client;
     private final Runnable onProgress;
     private final Consumer<IOException> onError;
@@ -53,10 +57,18 @@ final class Spool {
     private long size;
     private long fileBytes;
     private long position;
+
+    /** The size at which the file wraps around. */
+    private long capacityBytes;
+
+    /** The bytes that have been written to the file and are no longer needed. */
+    private long discardedBytes;
+
     private long loadedAt;
     private boolean writing;
     private boolean reading;
     private boolean unwritable;
+    private boolean writesStopped;
     private boolean overShare;
     private boolean unreadable;
     private boolean closed;
@@ -70,12 +82,13 @@ final class Spool {
      */
     Spool(
             Loop loop,
-            NginxScope.Buffering limits,
+            Buffering limits,
             @Nullable IpAddress client,
             Runnable onProgress,
             Consumer<IOException> onError) {
         this.loop = loop;
         this.limits = limits;
+        this.capacityBytes = limits.fileBytes();
         this.client = SpoolSpace.client(client);
         this.onProgress = onProgress;
         this.onError = onError;
@@ -95,10 +108,11 @@ final class Spool {
         write();
     }
 
-    /** Returns whether the source must pause, until the next progress or {@link #discardIfRead}. */
+    /** Returns whether the source must pause, until the next progress or {@link #discardRead}. */
     boolean isFull() {
-        return size - limits.memoryBytes() >= limits.fileBytes()
-                || pending.readableBytes() >= (unwritable ? 1 : BLOCK_BYTES);
+        return limits.fileBytes() == 0
+                ? size >= limits.memoryBytes()
+                : pending.readableBytes() >= (unwritable ? 1 : BLOCK_BYTES);
     }
 
     boolean isUnwritable() {
@@ -138,8 +152,8 @@ final class Spool {
         return moved;
     }
 
-    /** Makes the space of a queue that has been read available again. */
-    void discardIfRead() {
+    /** Makes the space of the bytes that have been read available. It rules out {@link #rewind}. */
+    void discardRead() {
         if (isRead() && !writing && !reading) {
             memory.clear();
             pending.clear();
@@ -147,6 +161,8 @@ final class Spool {
             fileBytes = 0;
             position = 0;
         }
+        discardedBytes = Math.clamp(position - memory.writerIndex(), 0, fileBytes);
+        write();
     }
 
     void close() {
@@ -187,14 +203,16 @@ final class Spool {
         }
         reading = true;
         FileChannel source = Check.present(file, "temporary file");
-        int count = (int) Math.min(BLOCK_BYTES, fileBytes - offset);
+        long start = offset % capacityBytes;
+        int count =
+                (int) Math.min(BLOCK_BYTES, Math.min(fileBytes - offset, capacityBytes - start));
         ByteBuf block = loop.allocator().ioBuffer(count);
         submit(
                 () -> {
                     while (block.writerIndex() < count) {
                         if (block.writeBytes(
                                         source,
-                                        offset + block.writerIndex(),
+                                        start + block.writerIndex(),
                                         count - block.writerIndex())
                                 < 0) {
                             throw new EOFException("the temporary file is truncated");
@@ -214,20 +232,28 @@ final class Spool {
     }
 
     private void write() {
-        if (writing || unwritable || !pending.isReadable()) {
+        long freeBytes = capacityBytes - (fileBytes - discardedBytes);
+        if (writing
+                || writesStopped
+                || !pending.isReadable()
+                || pending.readableBytes() > freeBytes) {
             return;
         }
         writing = true;
         ByteBuf block = pending;
         pending = loop.allocator().ioBuffer(0);
         long offset = fileBytes;
+        long ringBytes = capacityBytes;
         submit(
                 () -> {
                     FileChannel target = file == null ? create() : file;
-                    growTo(offset + block.readableBytes());
+                    growTo(Math.min(offset + block.readableBytes(), ringBytes));
                     while (block.isReadable()) {
+                        long start = (offset + block.readerIndex()) % ringBytes;
                         block.readBytes(
-                                target, offset + block.readerIndex(), block.readableBytes());
+                                target,
+                                start,
+                                (int) Math.min(block.readableBytes(), ringBytes - start));
                     }
                 },
                 done -> written(block, done));
@@ -242,6 +268,8 @@ final class Spool {
             block.release();
             write();
         } else {
+            writesStopped = unwritable || fileBytes > capacityBytes;
+            capacityBytes = Math.min(capacityBytes, fileBytes);
             unwritable = true;
             block.readerIndex(0).writeBytes(pending);
             pending.release();

@@ -306,6 +306,7 @@ public final class HttpRules {
             case HttpAction.CacheUse(var cache) -> CacheActions.use(cache, stream);
             case HttpAction.CacheStore(var cache) -> CacheActions.store(cache, head, stream);
             case HttpAction.Mirror mirror -> stream.ruleState().mirror(mirror);
+            case HttpAction.SetBuffering buffering -> stream.ruleState().buffering(buffering);
             case HttpAction.SetMaxBody(long bytes) -> stream.ruleState().maxBodyBytes(bytes);
             case HttpAction.SetMinRate rate -> stream.ruleState().minRate(rate);
             case HttpAction.DisableLayer7Retry _ -> stream.ruleState().disableRetry();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.model.Buffering;
 import io.aplomb.balancer.model.NginxLog;
 import io.aplomb.balancer.model.NginxScope;
 import io.aplomb.balancer.model.NginxSettings;
@@ -298,7 +299,7 @@ public final class NginxRequest {
     }
 
     /** Returns the limits for reading the response ahead of the client, or null if that is off. */
-    public NginxScope.@Nullable Buffering responseBuffering() {
+    public @Nullable Buffering responseBuffering() {
         NginxScope.Upstream upstream = scope().upstream();
         boolean enabled = upstream.responses().enabled();
         if (upstream.obeysBufferingHeader()) {

@@ -31,6 +31,7 @@ public final class RuleState implements RuleFacts {
     private boolean retryDisabled;
     private List<HttpAction.Mirror> mirrors = List.of();
     private HttpAction.@Nullable SetMinRate minRate;
+    private HttpAction.@Nullable SetBuffering buffering;
     private @Nullable CacheTransaction cache;
     private boolean cacheInFrontend;
     private long maxBodyBytes;
@@ -61,6 +62,7 @@ public final class RuleState implements RuleFacts {
         priorityOffsetMs = 0;
         mirrors = List.of();
         minRate = null;
+        buffering = null;
         leaveBackend();
         if (site != null) {
             site.close();
@@ -105,6 +107,7 @@ public final class RuleState implements RuleFacts {
 
     /** Copies the decisions that affect the way in which a request is sent to a server. */
     void copyForwarding(RuleState other) {
+        buffering = other.buffering;
         serverTimeoutMs = other.serverTimeoutMs;
         priorityClass = other.priorityClass;
         priorityOffsetMs = other.priorityOffsetMs;
@@ -266,6 +269,15 @@ public final class RuleState implements RuleFacts {
 
     public void minRate(HttpAction.SetMinRate requested) {
         minRate = requested.bytesPerSecond() == 0 ? null : requested;
+    }
+
+    /** Returns the limits of {@code set-buffering}, or null if it is off. */
+    public HttpAction.@Nullable SetBuffering buffering() {
+        return buffering;
+    }
+
+    public void buffering(HttpAction.SetBuffering requested) {
+        buffering = requested.requests().enabled() ? requested : null;
     }
 
     /** Returns the maximum request body size, or 0 if unlimited. */
