@@ -2,6 +2,7 @@ package io.aplomb.platform.compile;
 
 import io.aplomb.api.platform.ServiceOverview.ServedInstance;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.http.ForwardingFields;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
@@ -68,6 +69,25 @@ record BalancerText(Platform platform) {
     private static final String FORWARDED_HOST =
             "http-request set-header X-Forwarded-Host %[req.fhdr(host)] if { req.fhdr(host) -m found }";
 
+    /**
+     * The rule that admits only a name or an address with an optional port, before any other reads
+     * the field. An application could read any other text as a different host than the routes do.
+     * The copy of a name that is longer than DNS allows might not fit into the request.
+     */
+    private static final String VALID_HOST =
+            "http-request deny deny_status 400 if { req.fhdr(host) -m found }"
+                    + " !{ req.fhdr(host) -m reg '^([A-Za-z0-9_.-]{0,254}|\\[[0-9A-Fa-f:.]{2,45}\\])(:[0-9]{0,5})?$' }";
+
+    /** The rule of RFC 6797, for one year. Section 7.2 forbids the field in clear text. */
+    private static final String HSTS =
+            "http-after-response set-header Strict-Transport-Security max-age=31536000"
+                    + " unless { res.hdr(strict-transport-security) -m found } || ";
+
+    /** The defaults of {@code tune.bufsize} and {@code tune.maxrewrite}. */
+    private static final int BUFFER_BYTES = 16_384;
+
+    private static final int REWRITE_BYTES = 1_024;
+
     /** The server timeout of {@link #DEFAULTS}. */
     static final int DEFAULT_TIMEOUT_S = 60;
 
@@ -123,6 +143,7 @@ record BalancerText(Platform platform) {
     String entry(Optional<Artifact> certificate) {
         Entry entry = platform.entry();
         List<String> global = new ArrayList<>(List.of(COMPRESSION_MEMORY));
+        global.addAll(roomForHeaders());
         if (entry.tls().orElse(null) instanceof Entry.Acme acme && acme.caFile().isPresent()) {
             global.add("httpclient.ssl.ca-file " + acme.caFile().get());
         }
@@ -142,10 +163,6 @@ record BalancerText(Platform platform) {
                                                     String.join(",", acme.domains())))));
         }
         List<String> frontend = listeners(certificate);
-        // The routes would read a list of names, of which an application may believe another.
-        // The copy of a name that is longer than DNS allows may not fit into the request.
-        frontend.add(
-                "http-request deny deny_status 400 if { req.fhdr(host) -m sub , } || { req.fhdr(host),length gt 260 }");
         frontend.add(FORWARDED_HOST);
         frontend.addAll(new RouteRules(platform.applications()).redirects());
         frontend.addAll(entry.external() ? health() : List.of());
@@ -166,6 +183,20 @@ record BalancerText(Platform platform) {
                                                     fileServers(each, served.port()))));
         }
         return text.toString();
+    }
+
+    /** A response to which a rule cannot add its field would become an error. */
+    private List<String> roomForHeaders() {
+        int bytes =
+                platform.applications().stream()
+                        .mapToInt(application -> application.routing().policy().headerBytes())
+                        .reduce(0, Math::max);
+        int extraBytes = Math.ceilDiv(bytes, REWRITE_BYTES) * REWRITE_BYTES;
+        return bytes <= REWRITE_BYTES / 2
+                ? List.of()
+                : List.of(
+                        "tune.bufsize " + (BUFFER_BYTES + extraBytes),
+                        "tune.maxrewrite " + (REWRITE_BYTES + extraBytes));
     }
 
     private ClientRules clients() {
@@ -210,9 +241,10 @@ record BalancerText(Platform platform) {
                             .toList());
         }
         lines.addAll(clients().lines());
+        lines.add(VALID_HOST);
         if (tls.isPresent()) {
-            lines.add(
-                    "http-request redirect scheme https code 308 unless " + clients().usedHttps());
+            lines.add("http-request redirect scheme https code 308 if " + clients().usedHttp());
+            lines.add(HSTS + clients().usedHttp());
         }
         lines.add("http-request del-header %s -m reg".formatted(ForwardingFields.URL));
         lines.add("http-request del-header %s -m reg".formatted(ForwardingFields.CLIENT));
@@ -237,20 +269,23 @@ record BalancerText(Platform platform) {
         return section("frontend origin", origin);
     }
 
-    /** Requests go through the VCL program and back, or directly while it is down. */
+    /**
+     * Requests go through the VCL program and back, or directly while it is down. They are buffered
+     * before the program, because behind it all clients have one address.
+     */
     private String aroundVcl() {
         int timeoutS =
                 platform.applications().stream()
                         .flatMap(application -> application.routing().policy().timeoutS().stream())
                         .reduce(DEFAULT_TIMEOUT_S, Math::max);
-        return section(
-                        "backend cache",
-                        List.of(
-                                "timeout server %ds".formatted(timeoutS),
-                                checks(1),
-                                "server vcl 127.0.0.1:%d send-proxy-v2".formatted(Entry.VCL_PORT),
-                                "server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT)))
-                + origin();
+        List<String> lines =
+                new ArrayList<>(
+                        List.of("timeout server %ds".formatted(timeoutS), clients().buffering()));
+        lines.addAll(new RouteRules(platform.applications()).unbuffered());
+        lines.add(checks(1));
+        lines.add("server vcl 127.0.0.1:%d send-proxy-v2".formatted(Entry.VCL_PORT));
+        lines.add("server direct 127.0.0.1:%d backup".formatted(Entry.ORIGIN_PORT));
+        return section("backend cache", lines) + origin();
     }
 
     private List<String> routes() {
@@ -278,6 +313,10 @@ record BalancerText(Platform platform) {
                 .filter(_ -> !application.single())
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
         lines.addAll(requestRules(application));
+        if (platform.entry().vcl().isEmpty()) {
+            lines.add(clients().buffering());
+            lines.addAll(new RequestRules(routing.policy()).unbuffered(""));
+        }
         if (platform.entry().cache()) {
             lines.add("http-request cache-use pages unless { req.hdr(cookie) -m found }");
             lines.add("http-response cache-store pages unless { res.hdr(set-cookie) -m found }");
@@ -288,7 +327,8 @@ record BalancerText(Platform platform) {
         Application.HealthCheck health = routing.health();
         StringBuilder request =
                 new StringBuilder(
-                        "http-check send meth GET uri %s ver HTTP/1.1".formatted(health.path()));
+                        "http-check send meth GET uri %s ver HTTP/1.1"
+                                .formatted(ShellQuoting.quoted(health.path())));
         Instance.checkFields(routing.host().orElse("localhost"), platform.entry().scheme())
                 .forEach((name, value) -> request.append(" hdr %s %s".formatted(name, value)));
         lines.add(request.toString());

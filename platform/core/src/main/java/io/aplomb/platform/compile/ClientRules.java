@@ -52,6 +52,16 @@ record ClientRules(ClientPolicy policy) {
         return lines;
     }
 
+    /** Returns the rule that keeps slow clients from occupying the servers of a backend. */
+    String buffering() {
+        return "http-request set-buffering on"
+                + policy.uploadSpace().map(size -> " max-space " + mebibytes(size)).orElse("");
+    }
+
+    private static int mebibytes(String size) {
+        return Integer.parseInt(size, 0, size.length() - 1, 10) * (size.endsWith("G") ? 1024 : 1);
+    }
+
     /** Returns the rules of a port that carries no HTTP, which limit only the connections. */
     List<String> tcpLines() {
         return new ClientRules(
@@ -59,9 +69,9 @@ record ClientRules(ClientPolicy policy) {
                 .lines();
     }
 
-    /** Returns the condition that the client has used HTTPS, in an entry that has TLS. */
-    String usedHttps() {
-        return hasProxies() ? "{ ssl_fc } || " + PROXIED_HTTPS : "{ ssl_fc }";
+    /** Returns the condition that the client has not used HTTPS, in an entry that has TLS. */
+    String usedHttp() {
+        return hasProxies() ? "!{ ssl_fc } !" + PROXIED_HTTPS : "!{ ssl_fc }";
     }
 
     /** Returns the rules that pass a trusted proxy's scheme on, after the entry has set its own. */

@@ -36,8 +36,11 @@ final class FileServerText {
                     + " image/webp webp; image/avif avif; image/svg+xml svg; image/x-icon ico; font/woff woff;"
                     + " font/woff2 woff2; font/ttf ttf; audio/mpeg mp3; video/mp4 mp4; video/webm webm;";
 
-    /** The location that hides files such as {@code .env}, and directories such as {@code .git}. */
-    static final String DOT_FILES = "location ~ /[.](?!well-known/) { return 404; }";
+    /** The expression for files such as {@code .env}, and directories such as {@code .git}. */
+    static final String HIDDEN = "/[.](?!well-known/)";
+
+    /** The location that refuses those. */
+    static final String DOT_FILES = "location ~ " + HIDDEN + " { return 404; }";
 
     /** The prefix of the internal locations that serve the previous release. */
     private static final String PREVIOUS = "/.aplomb-previous";
@@ -73,7 +76,9 @@ final class FileServerText {
         if (previous.isEmpty()) {
             return location.group();
         }
-        return ("location %1$s { alias %2$s; log_not_found off; error_page 404 = %4$s$uri; %3$s}"
+        // Unlike rewrite, error_page would read a decoded '?' as the start of a query.
+        return ("location %1$s { alias %2$s; log_not_found off; error_page 404 = @previous%1$s; %3$s}"
+                        + " location @previous%1$s { rewrite ^ %4$s$uri last; }"
                         + " location ^~ %4$s%1$s { alias %5$s; internal; %3$s}")
                 .formatted(path, directory, location.group(3), PREVIOUS, previous.get());
     }

@@ -136,7 +136,12 @@ public record Instance(
         String port = Definition.metaAttributes(definition.main()).get(HEALTH_PORT);
         return port == null
                 ? health
-                : URI.create("http://" + health.getHost() + ":" + port + health.getRawPath());
+                : URI.create("http://" + health.getHost() + ":" + port + target(health));
+    }
+
+    /** Returns the path and the query of a URL, as a request has them. */
+    public static String target(URI url) {
+        return url.getRawPath() + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
     }
 
     /**

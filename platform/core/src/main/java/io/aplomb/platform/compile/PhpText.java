@@ -113,11 +113,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             map $http_x_forwarded_proto $public_https { https on; default ''; } \
             map $http_x_forwarded_proto $public_port { https 443; default 80; } \
             server { listen %s; root %s; index index.php index.html; %s\
-            location / { try_files $uri $uri/ %s/index.php$is_args$args; } \
-            %s \
-            location ~ (?s)^(?<script>.+?[.]php)(/|$) { fastcgi_split_path_info ^(.+?[.]php)(/.*)$; set $info $fastcgi_path_info; \
-            root %s$script; if (!-f $document_root) { return 404; } %s\
-            fastcgi_pass unix:@PRIVATE@/socket; %s%s} } }\
+            %s} }\
             """
                         .formatted(
                                 FileServerText.TYPES,
@@ -129,16 +125,35 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                 platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
                                 root,
                                 clientAddress() + uploadSpace() + staticLocations(),
-                                application.routing().path(),
-                                FileServerText.DOT_FILES,
-                                root,
-                                platform.files().isPresent() ? UPLOAD_CHECK : "",
-                                timeouts(),
-                                PARAMETERS
-                                        .replace("@ROOT@", root)
-                                        .lines()
-                                        .map("fastcgi_param %s; "::formatted)
-                                        .collect(Collectors.joining()));
+                                pages(root));
+    }
+
+    /**
+     * Returns the locations outside {@code static}. A path that names no file is a page of the
+     * application, whatever it looks like, so the rules for files apply only to those that exist.
+     */
+    private String pages(String root) {
+        String index = application.routing().path() + "/index.php";
+        String parameters =
+                PARAMETERS
+                        .replace("@ROOT@", root)
+                        .lines()
+                        .map("fastcgi_param %s; "::formatted)
+                        .collect(Collectors.joining());
+        return """
+            location / { try_files $uri $uri/ %1$s$is_args$args; } \
+            location ~ (?s)^(?<script>.+?[.]php)(/|\\z) { fastcgi_split_path_info (?s)^(.+?[.]php)(/.*)\\z; set $info $fastcgi_path_info; \
+            root %2$s$script; if (!-f $document_root) { rewrite ^(?!\\Q%1$s\\E\\z) %1$s last; return 404; } \
+            if ($script ~ %3$s) { return 404; } %4$sfastcgi_pass unix:@PRIVATE@/socket; %5$s%6$s} \
+            location ~ %3$s { if (-e $request_filename) { return 404; } rewrite ^ %1$s last; } \
+            """
+                .formatted(
+                        index,
+                        root,
+                        FileServerText.HIDDEN,
+                        platform.files().isPresent() ? UPLOAD_CHECK : "",
+                        timeouts(),
+                        parameters);
     }
 
     private String uploadSpace() {

@@ -1,11 +1,15 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.base.net.IpNetwork;
+import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.platform.model.RequestPolicy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The generator of the lines that apply a {@link RequestPolicy} in an application's backends. */
@@ -23,23 +27,34 @@ record RequestRules(RequestPolicy policy) {
 
     /**
      * The rules that compute the paths which a server can derive from a request: the decoded one,
-     * and the same without the parameters that a servlet container removes. They refuse the
-     * spellings about which servers disagree further. The request itself is not changed.
+     * and the same without the parameters that a servlet container removes, and with slashes for
+     * backslashes. They refuse the spellings about which servers disagree further. The request
+     * itself is not changed.
      */
     private static final List<String> NORMALIZATION =
             List.of(
                     "http-request set-var(txn.path) path,url_dec,regsub(//+,/,g)",
-                    "http-request set-var(txn.bare_path) 'var(txn.path),regsub(\";[^/]*\",,g),regsub(//+,/,g)'",
+                    "http-request set-var(txn.bare_path) 'var(txn.path),regsub(\";[^/]*\",,g),regsub(\"[/\\\\x5c]+\",/,g)'",
                     "acl ambiguous var(txn.bare_path) -m reg '/[.][.]?(/|$)'",
-                    "acl ambiguous path -i -m reg '^//|%00|%5c|\\x5c|/[^/;]*;[^/]*%2f'",
+                    "acl ambiguous path -i -m reg '^/(/|%5c)|%00|\\x5c|/[^/;]*(;|%3b)[^/]*%(2f|5c)'",
                     "http-request deny deny_status 400 if ambiguous || !{ var(txn.bare_path) -m found }");
 
-    /** Returns the limits, denials and redirects. They must precede the rules of the cache. */
+    /** The patterns that match every path. */
+    private static final Set<String> EVERY_PATH = Set.of("*", "/", "/*");
+
+    /** The fields that would let a browser keep an error page. */
+    private static final Pattern LIFETIME = Pattern.compile("(?i)cache-control|expires");
+
+    /**
+     * Returns the limits, denials, redirects and headers. They must precede the rules of the cache.
+     */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         policy.timeoutS().map("timeout server %ds"::formatted).ifPresent(lines::add);
         policy.maxBodyMib().map("http-request set-max-body %dm"::formatted).ifPresent(lines::add);
-        if (!policy.deny().isEmpty() || !policy.restrict().isEmpty()) {
+        if (!policy.deny().isEmpty()
+                || !policy.restrict().isEmpty()
+                || !EVERY_PATH.containsAll(policy.headers().keySet())) {
             lines.addAll(NORMALIZATION);
         }
         if (!policy.deny().isEmpty()) {
@@ -61,7 +76,53 @@ record RequestRules(RequestPolicy policy) {
             lines.add(redirect(path, withQuery) + " { query -m found }");
             lines.add(redirect(path, target));
         }
+        lines.addAll(headers());
         return lines;
+    }
+
+    /**
+     * Returns the rules that exempt paths from the buffering, under a further condition, if any.
+     */
+    List<String> unbuffered(String condition) {
+        return policy.unbuffered().stream()
+                .map(
+                        pattern ->
+                                "http-request set-buffering off if %s{ path -i -m reg %s }"
+                                        .formatted(
+                                                condition.isEmpty() ? "" : condition + " ",
+                                                regex(pattern)))
+                .toList();
+    }
+
+    /** The rule of a longer pattern comes later, and therefore replaces the value of a shorter. */
+    private List<String> headers() {
+        List<String> lines = new ArrayList<>();
+        List<String> patterns = new ArrayList<>(policy.headers().keySet());
+        patterns.sort(Comparator.comparingInt(String::length));
+        for (String pattern : patterns) {
+            String acl =
+                    EVERY_PATH.contains(pattern)
+                            ? ""
+                            : "headers-" + (patterns.indexOf(pattern) + 1);
+            if (!acl.isEmpty()) {
+                lines.addAll(pathAcl(acl, pattern));
+            }
+            Objects.requireNonNull(policy.headers().get(pattern))
+                    .forEach((name, value) -> lines.add(header(name, value, acl)));
+        }
+        return lines;
+    }
+
+    /** Quotes work in haproxy.cfg as in a shell. The value is a log format. */
+    private static String header(String name, String value, String acl) {
+        String condition =
+                (acl + (LIFETIME.matcher(name).matches() ? " { status lt 400 }" : "")).strip();
+        String action =
+                value.isEmpty()
+                        ? "del-header " + name
+                        : "set-header %s %s"
+                                .formatted(name, ShellQuoting.quoted(value.replace("%", "%%")));
+        return "http-after-response " + action + (condition.isEmpty() ? "" : " if " + condition);
     }
 
     List<String> compression() {
@@ -73,16 +134,20 @@ record RequestRules(RequestPolicy policy) {
                 .formatted(location, path);
     }
 
-    /**
-     * A pattern has at most one {@code *}, so the time of a match is linear in the path's length.
-     */
     private static List<String> pathAcl(String name, String pattern) {
-        String regex = pattern.replaceFirst("/$", "").replace(".", "[.]").replace("*", ".*");
         return Stream.of("path", "bare_path")
                 .map(
                         variable ->
-                                "acl %s var(txn.%s) -i -m reg '(?s)^%s(/|$)'"
-                                        .formatted(name, variable, regex))
+                                "acl %s var(txn.%s) -i -m reg %s"
+                                        .formatted(name, variable, regex(pattern)))
                 .toList();
+    }
+
+    /**
+     * A pattern has at most one {@code *}, so the time of a match is linear in the path's length.
+     */
+    private static String regex(String pattern) {
+        return "'(?s)^%s(/|$)'"
+                .formatted(pattern.replaceFirst("/$", "").replace(".", "[.]").replace("*", ".*"));
     }
 }

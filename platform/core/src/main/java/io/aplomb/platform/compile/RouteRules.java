@@ -77,6 +77,18 @@ record RouteRules(List<Application> applications) {
         return lines;
     }
 
+    /** Returns the exemptions from the buffering, for a backend that all applications share. */
+    List<String> unbuffered() {
+        List<String> lines = new ArrayList<>();
+        for (Application application : applications) {
+            RequestRules rules = new RequestRules(application.routing().policy());
+            List<String> hosts = application.routing().hosts();
+            hosts.forEach(host -> lines.addAll(rules.unbuffered("{ " + hostTest(host) + " }")));
+            lines.addAll(hosts.isEmpty() ? rules.unbuffered("") : List.of());
+        }
+        return lines;
+    }
+
     private static String staticRoute(Route route, Deployment.StaticFiles served) {
         String paths =
                 " { path_beg %s/ }".formatted(String.join("/ ", served.directories().keySet()));

@@ -37,6 +37,13 @@ final class Grammar {
     private static final Text PREFIX =
             new Text("/|(/[A-Za-z0-9_.~-]+)+/?", "a path, such as /master");
     private static final Text PAGE = new Text("/[A-Za-z0-9_.~/-]*", "a path, such as /health");
+
+    /** The origin form of RFC 9112 section 3.2.1. */
+    private static final Text TARGET =
+            new Text(
+                    "/([\\w.~!$&'()*+,;=:@/?-]|%[0-9A-Fa-f]{2}){0,500}",
+                    "a path with an optional query, such as /health?full=1; percent-encode spaces, and other characters that a URL cannot have");
+
     private static final Text WORD =
             new Text("[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}", "a name without spaces");
     private static final Text VARIABLE =
@@ -95,7 +102,7 @@ final class Grammar {
                     optional(
                             "upload-space",
                             SIZE,
-                            "The temporary files of each PHP instance. Default and maximum: half of the free space."));
+                            "The temporary files of each balancer and each PHP instance. Default and maximum: half of the free space."));
 
     private static final Section ENTRY =
             new Section(
@@ -166,7 +173,7 @@ final class Grammar {
                             "The instances on each machine, on consecutive ports. Default: 1."),
                     optional(
                             "alive",
-                            PAGE,
+                            TARGET,
                             "The page whose failure restarts Tomcat. Default: the application's first page."),
                     optional(
                             "java-home",
@@ -246,9 +253,23 @@ final class Grammar {
                             HOST.pattern() + "|(/|https?://)[\\w.~:@/?&=+-]*",
                             "a domain name, a path or a URL"));
 
+    private static final Named HEADERS =
+            new Named(
+                    PATH_PATTERN,
+                    new Named(
+                            new Text(
+                                    "[A-Za-z][A-Za-z0-9-]*",
+                                    "a field name, such as X-Frame-Options"),
+                            new Text(
+                                    "([!-~]([ -~]*[!-~])?)?",
+                                    "one line of ASCII text, or \"\" to remove the field")));
+
     private static final Section HEALTH =
             new Section(
-                    optional("path", PAGE, "The page. Default: the application's first page."),
+                    optional(
+                            "path",
+                            TARGET,
+                            "The page, which can have a query. Default: the application's first page."),
                     optional("port", PORT, "The port of that page. Default: the application's."),
                     optional(
                             "interval",
@@ -357,6 +378,14 @@ final class Grammar {
                             "restrict",
                             new Named(PATH_PATTERN, new Many(CLIENTS)),
                             "The only client addresses that get a path, by path."),
+                    optional(
+                            "unbuffered",
+                            new Many(PATH_PATTERN),
+                            "The paths whose bodies the entry passes on as they arrive. A slow client then occupies an instance."),
+                    optional(
+                            "headers",
+                            HEADERS,
+                            "The header fields of responses, by path and name."),
                     optional(
                             "compress",
                             new Flag(),

@@ -7,10 +7,13 @@ import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.RequestPolicy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The reader of the keys that concern an application's requests. Not thread-safe. */
 record RoutingReader(YamlReader yaml, Value application) {
@@ -22,11 +25,21 @@ record RoutingReader(YamlReader yaml, Value application) {
     /** A size in haproxy.cfg has 32 bits. */
     private static final int MAX_BODY_MIB = 4095;
 
+    /** The web servers and CDNs in front of an entry commonly accept no larger head. */
+    private static final int MAX_HEADER_BYTES = 8192;
+
+    /** The fields that describe a connection, the framing of a message or a session. */
+    private static final Pattern RESERVED_FIELD =
+            Pattern.compile(
+                    "(?i)connection|keep-alive|upgrade|te|trailer|transfer-encoding|content-(length|encoding|range)|set-cookie");
+
     Application.Routing read(String path, int port, int instances) {
         application
                 .children("redirects")
                 .forEach((source, target) -> checkRedirect(source, target, path));
-        application.items("deny").forEach(pattern -> checkPattern(pattern.text(), pattern, path));
+        for (String key : List.of("deny", "unbuffered")) {
+            application.items(key).forEach(pattern -> checkPattern(pattern.text(), pattern, path));
+        }
         Map<String, List<IpNetwork>> restrict = new HashMap<>();
         application
                 .children("restrict")
@@ -35,26 +48,60 @@ record RoutingReader(YamlReader yaml, Value application) {
                             checkPattern(pattern, clients, path);
                             restrict.put(pattern, networks(clients));
                         });
-        return new Application.Routing(
-                application.texts("host"),
-                path,
-                application
-                        .get("health")
-                        .map(health -> health(health, path, port, instances))
-                        .orElse(new Application.HealthCheck(path + "/", Optional.empty(), 1)),
-                application
-                        .text("session-cookie")
-                        .or(() -> application.get("tomcat").map(_ -> "JSESSIONID")),
-                new RequestPolicy(
-                        application.get("timeout").map(time -> seconds(time, MAX_TIMEOUT_S)),
-                        application.get("max-body").map(this::mebibytes),
-                        application.texts("deny"),
-                        restrict,
-                        application.pairs("redirects"),
-                        application.flag("compress", true),
+        Application.Routing routing =
+                new Application.Routing(
+                        application.texts("host"),
+                        path,
                         application
-                                .get("static-max-age")
-                                .map(time -> seconds(time, Integer.MAX_VALUE))));
+                                .get("health")
+                                .map(health -> health(health, path, port, instances))
+                                .orElse(
+                                        new Application.HealthCheck(
+                                                path + "/", Optional.empty(), 1)),
+                        application
+                                .text("session-cookie")
+                                .or(() -> application.get("tomcat").map(_ -> "JSESSIONID")),
+                        new RequestPolicy(
+                                application
+                                        .get("timeout")
+                                        .map(time -> seconds(time, MAX_TIMEOUT_S)),
+                                application.get("max-body").map(this::mebibytes),
+                                application.texts("deny"),
+                                restrict,
+                                application.pairs("redirects"),
+                                application.texts("unbuffered"),
+                                headers(path),
+                                application.flag("compress", true),
+                                application
+                                        .get("static-max-age")
+                                        .map(time -> seconds(time, Integer.MAX_VALUE))));
+        if (routing.policy().headerBytes() > MAX_HEADER_BYTES) {
+            yaml.error(
+                    application.at("headers"),
+                    "'headers' is too large",
+                    "write at most %d bytes in all".formatted(MAX_HEADER_BYTES));
+        }
+        return routing;
+    }
+
+    private Map<String, Map<String, String>> headers(String path) {
+        Map<String, Map<String, String>> headers = new HashMap<>();
+        for (Map.Entry<String, Value> rule : application.children("headers").entrySet()) {
+            checkPattern(rule.getKey(), rule.getValue(), path);
+            Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            for (Map.Entry<String, Value> field : rule.getValue().children().entrySet()) {
+                String name = field.getKey();
+                Value value = field.getValue();
+                if (RESERVED_FIELD.matcher(name).matches()) {
+                    yaml.error(value.at(), "only the application can set " + name, "remove it");
+                } else if (fields.put(name, value.text()) != null) {
+                    yaml.error(
+                            value.at(), "'%s' appears twice".formatted(name), "remove one of them");
+                }
+            }
+            headers.put(rule.getKey(), Collections.unmodifiableMap(fields));
+        }
+        return headers;
     }
 
     /** Reports the keys that the entry cannot honor, and redirects that conflict with others. */
@@ -65,7 +112,16 @@ record RoutingReader(YamlReader yaml, Value application) {
         }
         if (!entry.balanced() || entry.haproxy().isPresent()) {
             String reason = entry.balanced() ? "your own 'haproxy'" : "'balancer: false'";
-            exclude(application, reason, "redirects", "timeout", "deny", "restrict", "compress");
+            exclude(
+                    application,
+                    reason,
+                    "redirects",
+                    "timeout",
+                    "deny",
+                    "restrict",
+                    "compress",
+                    "unbuffered",
+                    "headers");
             application.get("health").ifPresent(health -> exclude(health, reason, "interval"));
             if (!application.has("php")) {
                 exclude(application, reason, "max-body");

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param connections the open connections of one address to one balancer
  * @param requests the unfinished requests of one address on one balancer
  * @param minBodyRate the bytes per second at which the body of a request must arrive
- * @param uploadSpace the size of all temporary files of one PHP instance, such as {@code 2G}
+ * @param uploadSpace the size of all temporary files of one balancer or PHP instance, such as
+ *     {@code 2G}
  */
 public record ClientPolicy(
         List<IpNetwork> trustedProxies,

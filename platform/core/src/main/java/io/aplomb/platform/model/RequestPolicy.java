@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param deny the patterns of the paths that no client gets
  * @param restrict the only networks whose clients get some paths, by pattern
  * @param redirects the targets, by host name or by path
+ * @param unbuffered the patterns of the paths whose bodies the entry passes on as they arrive
+ * @param headers the fields of responses, by pattern and name; an empty value removes a field
  * @param compress whether the balancers compress text
  * @param staticMaxAgeS the time for which a browser may keep a static file
  */
@@ -24,13 +26,29 @@ public record RequestPolicy(
         List<String> deny,
         Map<String, List<IpNetwork>> restrict,
         Map<String, String> redirects,
+        List<String> unbuffered,
+        Map<String, Map<String, String>> headers,
         boolean compress,
         Optional<Integer> staticMaxAgeS) {
+    /** The room that a field needs in a balancer's buffer besides its name and value. */
+    private static final int FIELD_BYTES = 8;
+
     /** Copies the collections, and sorts the maps. */
     public RequestPolicy {
         deny = List.copyOf(deny);
         restrict = Collections.unmodifiableMap(new TreeMap<>(restrict));
         redirects = Collections.unmodifiableMap(new TreeMap<>(redirects));
+        unbuffered = List.copyOf(unbuffered);
+        headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+    }
+
+    /** Returns the most bytes that {@link #headers} can add to a response. */
+    public int headerBytes() {
+        return headers.values().stream()
+                .flatMap(fields -> fields.entrySet().stream())
+                .mapToInt(
+                        field -> field.getKey().length() + field.getValue().length() + FIELD_BYTES)
+                .sum();
     }
 
     /** Returns the host names that are redirected. */

@@ -164,7 +164,7 @@ final class LocalSystem {
                 .forEach((name, value) -> fields.append(name + ": " + value + "\r\n"));
         String request =
                 "GET %s HTTP/1.1\r\n%sConnection: close\r\n\r\n"
-                        .formatted(page.getRawPath(), fields);
+                        .formatted(Instance.target(page), fields);
         try (Socket socket =
                 Endpoint.of(page.getHost(), page.getPort(), CHECK_TIMEOUT_MS).connect()) {
             int status = HttpProbe.fetchBody(socket, request).status();

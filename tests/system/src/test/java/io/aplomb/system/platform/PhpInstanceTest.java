@@ -49,6 +49,7 @@ class PhpInstanceTest {
         Files.writeString(root.resolve("kill.php"), "<?php posix_kill(posix_getppid(), 9);");
         Files.writeString(root.resolve("style.css"), "p {}");
         Files.writeString(root.resolve(".env"), "hidden");
+        Files.writeString(Files.createDirectory(root.resolve(".hidden")).resolve("a.php"), UPLOAD);
         for (String name : List.of("a.php", "index.php", "a.png")) {
             Files.writeString(files.resolve(name), UPLOAD);
         }
@@ -98,6 +99,10 @@ class PhpInstanceTest {
                 () -> application.log("server").contains("missing()"),
                 () -> application.log("server"));
 
+        Files.delete(directory.resolve("public/index.php"));
+        assertThat(application.get("/absent.php")).contains(" 404 ");
+        assertThat(application.get("/wiki/.NET")).contains(" 404 ");
+
         var _ = application.get("/kill.php");
         Polling.await("the end of the instance", () -> !server.isRunning(), () -> "");
     }
@@ -121,7 +126,18 @@ class PhpInstanceTest {
         assertThat(application.get("/own.php")).endsWith("executed");
         assertThat(application.get("/style.css")).contains("text/css").endsWith("p {}");
         assertThat(application.get("/.env")).contains(" 404 ");
-        assertThat(application.get("/absent.php")).contains(" 404 ");
+        assertThat(application.get("/.hidden/a.php/b")).contains(" 404 ");
+        for (String page :
+                List.of(
+                        "/absent.php",
+                        "/wiki/.NET",
+                        "/wiki/Install.php/a",
+                        "/own.php%0a",
+                        "/.a/b.php")) {
+            assertThat(application.get(page + "?b=c")).as(page).contains("\r\n/index.php - b=c ");
+        }
+        assertThat(application.get("/index.php/.NET")).contains("\r\n/index.php /.NET ");
+        assertThat(application.get("/index.php/a%0ab")).contains("\r\n/index.php /a\nb ");
     }
 
     private void checkUploads() throws Exception {

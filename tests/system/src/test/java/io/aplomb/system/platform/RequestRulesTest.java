@@ -17,7 +17,9 @@ import io.aplomb.system.RunsConcurrently;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
+import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.SystemTest;
+import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +34,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the applications' keys for requests, through the generated entry and file server. */
 @SystemTest
@@ -61,22 +66,30 @@ class RequestRulesTest {
         command: a
         user: root
         port: %d
-        health: {path: /ready, port: %d, interval: 5s}
+        health: {path: "/ready?title=Special:A&b='$c'", port: %d, interval: 5s}
         host: [shop.example, "*.shop.example"]
         redirects: {www.shop.example: shop.example, /old: /new}
         max-body: 1M
         deny: [/config, /a/b/, "*.yml"]
         restrict: {/admin: [127.0.0.8/30, "2001:db8::/32"]}
+        unbuffered: /live
+        headers:
+          "*": {Content-Security-Policy: "%s", X-Frame-Options: DENY}
+          /embed: {X-Frame-Options: ""}
+          /assets: {X-Frame-Options: SAMEORIGIN, Expires: never}
         static: {/assets: %s}
         static-port: %d
         static-max-age: 1h
     """;
+    private static final String POLICY =
+            "default-src 'self' $HOME 100% %[src] #" + "a".repeat(3000);
     private static final String SHOP = "shop.example";
     private static final String GZIP = "Accept-Encoding: gzip\r\n";
     private static final String TEXT = "text ".repeat(400);
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final Map<String, Headers> checks = new ConcurrentHashMap<>();
+    private final List<String> uploads = new CopyOnWriteArrayList<>();
     private final List<BatchProgram> programs = new ArrayList<>();
     private int port;
 
@@ -91,6 +104,7 @@ class RequestRulesTest {
                         serve("slow"),
                         serve("shop"),
                         serve("management"),
+                        POLICY,
                         directory,
                         Ports.free());
         Source source =
@@ -133,10 +147,10 @@ class RequestRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "403, /config /config/a /CONFIG?a /a//b /%63onfig /%2fconfig /config;a /;a/config /a;x/;y/b",
+        "403, /config /config/a /CONFIG?a /a//b /%63onfig /%2fconfig /config;a /;a/config /a;x/;y/b /a%5cb /config%5Ca",
         "403, /d/a.yml /a%2eyml /a;b.yml /a.yml;b /a.yml/b /%0a%ff.yml /assets/a.yml http://shop.example/config",
-        "400, //x/config /./config /x/../config /x/%2e%2e/config /x/..;/config /a%5cb /a\\b /config%00 /a;x%2Fy/b /config/%zz",
-        "200, / /configure /x/config /a /a.ymlx /?a=b.yml /a%2Fc /a..b /100%25 /%C3%A9;a=b /.well-known/a"
+        "400, //x/config /./config /x/../config /x/%2e%2e/config /x/..;/config /x%5c..%5cconfig /%5cx/config /;a%5cb/config /config#a /a\\b /config%00 /a;x%2Fy/b /config/%zz",
+        "200, / /configure /x/config /a /a.ymlx /?a=b.yml /a%2Fc /wiki/A%5CB /a..b /100%25 /%C3%A9;a=b /.well-known/a"
     })
     void deniedPath_isRefusedInEverySpelling(int status, String targets) {
         assertThat(targets.split(" ", -1))
@@ -186,7 +200,79 @@ class RequestRulesTest {
         assertThat(get(SHOP + ":81", "/", "X-Forwarded-Host: evil\r\n"))
                 .contains("[shop.example:81]")
                 .doesNotContain("evil");
-        assertThat(get("evil," + SHOP, "/", "")).startsWith("HTTP/1.1 400");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "evil," + SHOP,
+                SHOP + ":@evil.test",
+                SHOP + ":80@evil.test",
+                "evil.test/." + SHOP,
+                "evil.test#." + SHOP,
+                "evil.test\\." + SHOP,
+                "evil.test%2f." + SHOP,
+                "evil.test ." + SHOP
+            })
+    void host_thatIsNotANameWithAPort_gets400(String host) {
+        assertThat(get(host, "/", "")).startsWith("HTTP/1.1 400");
+        assertThat(get("[::1]:80", "/", "")).startsWith("HTTP/1.1 404");
+    }
+
+    @Test
+    void headers_areThoseOfTheLongestPattern_inEveryResponseOfTheApplication() {
+        String policy = "content-security-policy: " + POLICY + "\r";
+        assertThat(get(SHOP, "/large", "Cookie: a\r\n")).contains(" 200 ", policy, ": DENY");
+        assertThat(get(SHOP, "/%65mbed/a", "")).contains(policy).doesNotContain(": DENY");
+        assertThat(get(SHOP, "/%65mbed/a", "")).contains(policy, "\nage:").doesNotContain(": DENY");
+        assertThat(get(SHOP, "/config", "")).contains(" 403 ", policy);
+        assertThat(get(SHOP, "/assets/a.css", "")).contains(": SAMEORIGIN", "expires: never");
+        assertThat(get(SHOP, "/assets/b.css", "")).contains(": SAMEORIGIN").doesNotContain("never");
+        assertThat(get("a.example", "/", "")).doesNotContain(policy, "strict-transport-security");
+    }
+
+    @Test
+    void hsts_isSentOnlyToClientsOfHttps_unlessTheFileSetsIt(@TempDir Path directory)
+            throws Exception {
+        Files.createSymbolicLink(directory.resolve("aplomb"), Launcher.built());
+        Path certificate =
+                Launcher.built().resolveSibling("balancer/runtime/src/test/resources/pki/a.pem");
+        Files.copy(certificate, directory.resolve("a.pem"));
+        int entryPort = Ports.free();
+        Path file =
+                new LocalApplication(
+                                directory,
+                                "address: 127.0.0.100, trusted-proxies: 127.0.0.1, tls: {certificate: %s/a.pem}"
+                                        .formatted(directory),
+                                "command: a, deny: '*', headers: {/old: {Strict-Transport-Security: max-age=0}}")
+                        .writeEntry(entryPort);
+        Files.writeString(
+                file,
+                Files.readString(file).replace("bind :443", "bind 127.0.0.1:" + Ports.free()));
+        run(directory, "tls", Map.of("command", "exec aplomb proxy -db -f " + file));
+        String https = "X-Forwarded-Proto: https\r\n";
+        Supplier<String> plain = () -> send("127.0.0.2", entryPort, "GET /", SHOP, https);
+        Polling.await("the redirect", () -> plain.get().contains(" 308 "), plain::get);
+
+        assertThat(plain.get()).doesNotContain("max-age");
+        assertThat(send("127.0.0.2", entryPort, "GET /", SHOP + ":@evil", "")).contains(" 400 ");
+        assertThat(send("127.0.0.1", entryPort, "GET /", SHOP, https))
+                .contains("strict-transport-security: max-age=31536000\r");
+        assertThat(send("127.0.0.1", entryPort, "GET /old", SHOP, https))
+                .contains("max-age=0\r")
+                .doesNotContain("31536000");
+    }
+
+    @Test
+    void unfinishedBody_reachesTheInstanceOnlyOnAnUnbufferedPath() throws Exception {
+        String rest =
+                " HTTP/1.1\r\nHost: shop.example\r\nContent-Length: 9\r\nContent-Type: application/grpc\r\n\r\na";
+        try (Wire _ = ScriptedClient.connect(port).send("POST /upload" + rest);
+                Wire _ = ScriptedClient.connect(port).send("POST /live/a" + rest)) {
+            Polling.await("the streamed request", () -> !uploads.isEmpty(), uploads::toString);
+
+            assertThat(uploads).containsExactly("/live/a");
+        }
     }
 
     @Test
@@ -240,6 +326,8 @@ class RequestRulesTest {
         assertThat(
                         List.of(
                                 "/a/1.css",
+                                "/a/2.css%3F",
+                                "/a/2.css%3Fv=1",
                                 "/a/.env",
                                 "/a/%252eenv",
                                 "/a/%252e%252e/secret",
@@ -287,16 +375,19 @@ class RequestRulesTest {
 
     private void answer(String name, HttpExchange exchange) throws IOException {
         try (exchange) {
-            if (exchange.getRequestURI().getPath().equals("/ready")) {
+            if (exchange.getRequestURI().toString().equals("/ready?title=Special:A&b='$c'")) {
                 checks.put(name, exchange.getRequestHeaders());
+            } else if (exchange.getRequestMethod().equals("POST")) {
+                uploads.add(exchange.getRequestURI().getPath());
             }
+            String text = TEXT.repeat(exchange.getRequestURI().getPath().equals("/large") ? 50 : 1);
             Headers fields = exchange.getResponseHeaders();
             fields.add(
                     "X-Server", name + " " + exchange.getRequestHeaders().get("X-Forwarded-Host"));
             fields.add("Content-Type", "text/html; charset=utf-8");
             fields.add("Cache-Control", "max-age=60");
-            exchange.sendResponseHeaders(200, TEXT.length());
-            exchange.getResponseBody().write(TEXT.getBytes(StandardCharsets.US_ASCII));
+            exchange.sendResponseHeaders(200, text.length());
+            exchange.getResponseBody().write(text.getBytes(StandardCharsets.US_ASCII));
         }
     }
 

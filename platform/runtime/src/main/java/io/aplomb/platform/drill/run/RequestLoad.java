@@ -6,6 +6,7 @@ import io.aplomb.host.security.InsecureTrustManager;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.timeline.ProbeSeries;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Period;
 import io.aplomb.platform.drill.Report;
@@ -167,7 +168,7 @@ public final class RequestLoad implements AutoCloseable {
     private static Optional<String> exchange(Socket plain, Page page) {
         String request =
                 "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\n%s\r\nConnection: close\r\n\r\n"
-                        .formatted(page.url().getRawPath(), page.host(), USER_AGENT);
+                        .formatted(Instance.target(page.url()), page.host(), USER_AGENT);
         try (plain;
                 Socket socket = isEncrypted(page) ? encrypted(plain, page.host()) : plain) {
             int status = HttpProbe.fetchBody(socket, request).status();
