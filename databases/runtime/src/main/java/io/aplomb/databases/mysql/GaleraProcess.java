@@ -40,8 +40,13 @@ final class GaleraProcess {
                             "/usr/lib/galera-4")
                     .map(each -> Path.of(each, "libgalera_smm.so"))
                     .toList();
+
+    /**
+     * With its prefix, the line is longer than the name of a table, which the log can also have.
+     */
     private static final Pattern RECOVERED =
-            Pattern.compile("Recovered position: ([0-9a-f-]{36}):(-?\\d+)");
+            Pattern.compile("\\[Note] WSREP: Recovered position: ([0-9a-f-]{36}):(-?\\d+)");
+
     private static final String OPTION_FILE = "galera.cnf";
     private static final String GROUP_OPTION = "--wsrep-cluster-name=";
 

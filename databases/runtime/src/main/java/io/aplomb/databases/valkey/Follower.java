@@ -7,6 +7,7 @@ import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /** The attachment of the local server to a primary. Not thread-safe. */
 record Follower(Instance instance, Step.Follow upstream) {
@@ -64,21 +65,27 @@ record Follower(Instance instance, Step.Follow upstream) {
             startEmpty();
             return;
         }
+        List<String> earlier = instance.environment().processes().logTail();
         try {
             instance.startMember();
         } catch (IOException failed) {
-            if (!instance.isMember() || instance.isRunning() || !hasDamagedLog()) {
+            if (!instance.isMember() || instance.isRunning() || !hasDamagedLog(earlier)) {
                 throw failed;
             }
             startEmpty();
         }
     }
 
-    /** Returns whether the server has exited with the advice to repair its append-only file. */
-    private boolean hasDamagedLog() {
-        return instance.environment().processes().logTail().reversed().stream()
-                .limit(1)
-                .anyMatch(line -> line.contains("-check-aof"));
+    /**
+     * Returns whether the server has exited with the advice to repair its append-only file. Only a
+     * line of this start counts, because a client's script can write any line while the server
+     * runs. The product's own check is no substitute: that of Valkey 9.1 rejects intact files.
+     *
+     * @param earlier the end of the log before the start
+     */
+    private boolean hasDamagedLog(List<String> earlier) {
+        List<String> lines = instance.environment().processes().logTail();
+        return !lines.isEmpty() && !lines.equals(earlier) && lines.getLast().contains("-check-aof");
     }
 
     private void startEmpty() throws IOException, InterruptedException {

@@ -95,7 +95,26 @@ public record RepositoryRepair(Restic restic) {
                 damaged.add(pack);
             }
         }
-        return new Damage(true, needsIndex, damaged, existing("snapshots", snapshots));
+        // The output also has the names of files, so it only suggests what to examine.
+        List<String> unreadable = new ArrayList<>();
+        for (String snapshot : existing("snapshots", snapshots)) {
+            if (!isReadable(snapshot)) {
+                unreadable.add(snapshot);
+            }
+        }
+        return new Damage(true, needsIndex, damaged, unreadable);
+    }
+
+    private boolean isReadable(String snapshot) throws IOException, InterruptedException {
+        try {
+            restic.run(
+                    restic.command(
+                            "cat", "snapshot", snapshot, "--no-lock", "--no-cache", "--quiet"));
+            return true;
+        } catch (IOException _) {
+            restic.probe();
+            return false;
+        }
     }
 
     private List<String> existing(String type, Iterable<String> prefixes)
