@@ -33,6 +33,7 @@ import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.linux.SystemError;
+import io.aplomb.linux.TcpTable;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
@@ -166,10 +167,13 @@ final class ClusterDaemon implements AutoCloseable {
             return HostServer.start(
                     settings.name(), settings.state().path(), settings.listen(), tokens, handler);
         } catch (BindException taken) {
+            int port = settings.listen().getPort();
             throw new IOException(
-                    ("cannot listen on port %d for other machines: %s; if pcsd is using"
-                                    + " it, stop pcsd")
-                            .formatted(settings.listen().getPort(), SystemError.reason(taken)),
+                    "cannot listen on port %d for other machines: %s%s"
+                            .formatted(
+                                    port,
+                                    SystemError.reason(taken),
+                                    TcpTable.describeListener(port)),
                     taken);
         }
     }

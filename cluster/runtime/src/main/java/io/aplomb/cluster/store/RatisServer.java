@@ -3,6 +3,7 @@ package io.aplomb.cluster.store;
 import io.aplomb.cluster.store.ratis.CacheEviction;
 import io.aplomb.cluster.store.ratis.InterruptedAdmission;
 import io.aplomb.cluster.store.ratis.RatisProcess;
+import io.aplomb.linux.TcpTable;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -118,21 +119,21 @@ final class RatisServer implements Closeable {
         return new RatisServer(server, group, peerClient, settings.routes());
     }
 
-    /** Starts the server. If this fails, nothing is left running. */
-    void start() throws IOException {
+    /** Starts the server, whose settings have this port. If this fails, nothing is left running. */
+    void start(int port) throws IOException {
         try {
             server.start();
             InterruptedAdmission.resume(division);
         } catch (IOException | RuntimeException failed) {
             close();
-            throw unwrap(failed);
+            throw unwrap(failed, port);
         }
     }
 
     /**
      * Extracts the root cause, which Ratis wraps in exceptions that are of no use to the operator.
      */
-    private static IOException unwrap(Throwable failed) {
+    private static IOException unwrap(Throwable failed, int port) {
         Throwable at = failed;
         while (at.getCause() != null && !(at instanceof StoreDamagedException)) {
             at = at.getCause();
@@ -140,7 +141,10 @@ final class RatisServer implements Closeable {
         return at instanceof StoreDamagedException damaged
                 ? damaged
                 : new IOException(
-                        "cannot start the store of this node: " + at.getMessage(), failed);
+                        "cannot start the store of this node: "
+                                + at.getMessage()
+                                + TcpTable.describeListener(port),
+                        failed);
     }
 
     int port() {

@@ -97,7 +97,7 @@ public final class Store implements AutoCloseable {
                         settings.timings().deadline().dividedBy(5));
         try {
             this.server = RatisServer.build(settings, directory, marker, adapter);
-            server.start();
+            server.start(settings.bind().getPort());
         } catch (IOException | RuntimeException failed) {
             closed.set(true);
             timer.shutdownNow();

@@ -17,9 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The process of a local server, with its configuration and its users. Thread-safe. */
 final class Instance {
+    private static final Logger LOG = LoggerFactory.getLogger(Instance.class);
+
     /** The user of the daemon, whose password never leaves the machine. */
     static final String ADMINISTRATOR = "aplomb";
 
@@ -224,8 +228,30 @@ final class Instance {
                 for (List<String> command : commands) {
                     connection.call(command.toArray());
                 }
+                adjustOomScore(connection);
             }
             configured = commands;
+        }
+    }
+
+    /**
+     * An application decides how much memory its server takes, so the kernel must treat the server
+     * like a platform's application when memory runs out. A container may forbid the change.
+     */
+    private void adjustOomScore(ValkeyConnection connection) {
+        try {
+            connection.call(
+                    "CONFIG",
+                    "SET",
+                    "oom-score-adj-values",
+                    "900 900 900",
+                    "oom-score-adj",
+                    "absolute");
+        } catch (IOException refused) {
+            LOG.warn(
+                    "{}: cannot set oom_score_adj: {}",
+                    environment.settings().name(),
+                    refused.getMessage());
         }
     }
 

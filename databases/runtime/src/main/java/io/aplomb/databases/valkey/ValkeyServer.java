@@ -16,6 +16,7 @@ import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.host.time.Poll;
+import io.aplomb.linux.TcpTable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -75,8 +76,10 @@ public final class ValkeyServer implements DatabaseServer {
             role = instance.info().isPrimary() ? Inspection.Role.PRIMARY : Inspection.Role.REPLICA;
         } else if (isPortInUse()) {
             errors.add(
-                    "port %d is in use; stop that server, or choose another port"
-                            .formatted(environment.settings().port()));
+                    "port %d is in use%s; stop that server, or choose another port"
+                            .formatted(
+                                    environment.settings().port(),
+                                    TcpTable.describeListener(environment.settings().port())));
         }
         return new Inspection(
                 instance.installation().product() + " " + version,

@@ -23,6 +23,7 @@ import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.time.Poll;
+import io.aplomb.testkit.Executables;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
@@ -271,6 +272,21 @@ final class ValkeyServerTest {
     }
 
     @Test
+    void lineThatAScriptHasLogged_doesNotMakeAReplicaDiscardItsData() throws Exception {
+        Path programs = Files.createDirectory(directory.resolve("bin"));
+        // The server exits without a message, as if the kernel had killed it.
+        Executables.make(
+                Files.writeString(programs.resolve(program.getFileName()), "#!/bin/sh\nexit 1\n"));
+        call("n2", "EVAL", "redis.log(redis.LOG_WARNING, 'use redis-check-aof')", 0);
+        second.kill();
+        set = set.with(set.settings().with(Option.PROGRAM_DIRECTORY, programs.toString()));
+
+        assertThatThrownBy(() -> follow(open("n2"), "n1")).hasMessageContaining("does not start");
+
+        assertThat(directory.resolve("n2/appendonlydir")).isNotEmptyDirectory();
+    }
+
+    @Test
     void application_cannotAdminister_andHasTwoPasswordsOnlyDuringAChange() throws Exception {
         for (String command :
                 List.of("REPLICAOF NO ONE", "CONFIG GET masterauth", "SHUTDOWN", "ACL LIST")) {
@@ -306,6 +322,8 @@ final class ValkeyServerTest {
         promote(second, "n1");
         assertThat(call("n2", "DBSIZE")).containsExactly("2");
         assertThat(info("n1").number("maxmemory")).isEqualTo(4 << 20);
+        assertThat(Path.of("/proc/%d/oom_score_adj".formatted(info("n2").number("process_id"))))
+                .hasContent("900");
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.aplomb.host.metrics;
 
+import io.aplomb.linux.TcpTable;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -53,8 +55,14 @@ public final class StatusServer implements AutoCloseable {
      */
     public static StatusServer open(InetSocketAddress address, UnaryOperator<String> responses)
             throws IOException {
-        ServerSocket listener =
-                new ServerSocket(address.getPort(), 2 * MAX_CONNECTIONS, address.getAddress());
+        ServerSocket listener;
+        try {
+            listener =
+                    new ServerSocket(address.getPort(), 2 * MAX_CONNECTIONS, address.getAddress());
+        } catch (BindException refused) {
+            throw new BindException(
+                    refused.getMessage() + TcpTable.describeListener(address.getPort()));
+        }
         StatusServer server = new StatusServer(listener, responses);
         Thread.ofVirtual().name("status-server").start(server::accept);
         return server;

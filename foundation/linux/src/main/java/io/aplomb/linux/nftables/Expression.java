@@ -28,6 +28,7 @@ public sealed interface Expression {
         MARK(3),
         INPUT_INTERFACE(4),
         OUTPUT_INTERFACE(5),
+        INPUT_INTERFACE_NAME(6),
         NETWORK_PROTOCOL(15),
         TRANSPORT_PROTOCOL(16);
 

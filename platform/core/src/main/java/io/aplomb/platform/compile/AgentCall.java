@@ -292,20 +292,20 @@ record AgentCall(
 
     /**
      * Returns the ports on the instance's machines that carry the data of others. While one is
-     * free, as in a restart, the application could listen there for requests and passwords.
+     * free, as in a restart, the application could listen there for requests and passwords, or keep
+     * the owner from starting.
      */
     private String deniedPorts() {
-        Set<Integer> ports = new TreeSet<>(Set.of(CONSOLE_PORT, NetworkPolicy.TUNNEL_PORT));
+        Set<Integer> ports = new TreeSet<>(Set.of(CONSOLE_PORT));
+        NetworkPolicy internal = NetworkPolicy.of(platform);
+        machines.forEach(machine -> internal.numbersOf(machine).forEach(ports::add));
+        // The others are public, or on the loopback address, so the firewall does not know them.
         if (runsOnAny(platform.entry().balancers())) {
             ports.addAll(platform.entryPorts());
         }
         platform.database().ifPresent(_ -> ports.add(Database.LOCAL_PORT));
-        platform.database()
-                .filter(each -> runsOnAny(each.on()))
-                .ifPresent(each -> ports.add(each.port()));
-        platform.applications().stream()
-                .filter(each -> runsOnAny(each.on()))
-                .forEach(each -> ports.addAll(each.allPorts()));
+        // With the servers' port on every machine, a server can move without a restart of the
+        // instances.
         platform.valkeys()
                 .forEach(valkey -> ports.addAll(List.of(valkey.port(), valkey.localPort())));
         application.allPorts().forEach(ports::remove);

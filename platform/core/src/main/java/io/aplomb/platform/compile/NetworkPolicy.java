@@ -8,6 +8,7 @@ import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.NetworkAccess;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.storage.volume.Brick;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -59,6 +60,15 @@ public record NetworkPolicy(
                     InternalPort.tcp(Platform.METRICS_PORT),
                     InternalPort.udp(LINK_PORT));
 
+    /** The cluster's ports that protect themselves, and therefore bypass the tunnel. */
+    private static final List<InternalPort> DIRECT_PORTS =
+            List.of(
+                    InternalPort.tcp(DAEMON_PORT),
+                    InternalPort.tcp(LINK_PORT),
+                    InternalPort.tcp(STORE_PORT),
+                    InternalPort.udp(LINK_PORT),
+                    InternalPort.udp(TUNNEL_PORT));
+
     /** The stages of the tunnel. */
     public enum Encryption {
         /** There is no tunnel. */
@@ -82,13 +92,26 @@ public record NetworkPolicy(
         NetworkAccess access = platform.network();
         Set<String> trusted = texts(access.trusted());
         // As version 1.0.0-rc1 has defined it, this address is the source of its holder's packets.
-        if (platform.entry().address().v6()) {
-            trusted.add(platform.entry().address().toString());
+        // In the tunnel it is not, and there it must not admit a host that forges it.
+        List<String> holder =
+                platform.entry().address().v6()
+                        ? List.of(platform.entry().address().toString())
+                        : List.of();
+        List<InternalPort> direct = new ArrayList<>();
+        if (!access.encrypted()) {
+            trusted.addAll(holder);
+        } else if (!holder.isEmpty()) {
+            DIRECT_PORTS.forEach(port -> direct.add(port.admitting(holder)));
         }
         Map<String, List<InternalPort>> ports = new HashMap<>();
         platform.machines()
                 .keySet()
-                .forEach(machine -> ports.put(machine, serverPorts(platform, machine)));
+                .forEach(
+                        machine ->
+                                ports.put(
+                                        machine,
+                                        InternalPort.merge(
+                                                union(direct, serverPorts(platform, machine)))));
         Set<String> fileServers =
                 new HashSet<>(platform.files().map(SharedFiles::on).orElse(List.of()));
         if (fileServers.size() == 2) {
@@ -121,7 +144,7 @@ public record NetworkPolicy(
         platform.valkeys().stream()
                 .filter(valkey -> valkey.on().contains(machine))
                 .forEach(valkey -> ports.add(InternalPort.tcp(valkey.port())));
-        return InternalPort.merge(ports);
+        return ports;
     }
 
     private static List<InternalPort> databasePorts(
@@ -169,6 +192,25 @@ public record NetworkPolicy(
         return InternalPort.merge(all);
     }
 
+    /**
+     * Returns the numbers of a machine's internal ports, for the programs that must not take one.
+     * It leaves out those of the bricks, each of which chooses a free port.
+     */
+    IntStream numbersOf(String machine) {
+        return IntStream.concat(
+                with(Encryption.ON).portsOf(machine).stream()
+                        .flatMapToInt(port -> IntStream.rangeClosed(port.first(), port.last())),
+                fileServers.contains(machine)
+                        ? IntStream.of(Brick.GLUSTERD_PORT)
+                        : IntStream.empty());
+    }
+
+    /** Returns whether the machines reach a port through the tunnel, while that is on. */
+    public static boolean isTunneled(InternalPort port) {
+        return !DIRECT_PORTS.contains(
+                new InternalPort(port.protocol(), port.first(), port.last(), List.of()));
+    }
+
     /** Returns the further senders of single ports that another policy no longer names. */
     public List<String> clientsLostIn(NetworkPolicy next) {
         Set<String> kept = union(next.senders(), next.clients());
@@ -178,6 +220,7 @@ public record NetworkPolicy(
     private List<String> clients() {
         return ports.values().stream()
                 .flatMap(List::stream)
+                .filter(NetworkPolicy::isTunneled)
                 .flatMap(port -> port.senders().stream())
                 .distinct()
                 .toList();

@@ -3,11 +3,15 @@ package io.aplomb.platform.file;
 import io.aplomb.base.yaml.YamlReader;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.ServerParameters;
+import io.aplomb.databases.model.ValkeyParameter;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.Valkey;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /** The reader of the section {@code valkey}. Not thread-safe. */
 record ValkeyReader(YamlReader yaml, Value section) {
@@ -34,7 +38,7 @@ record ValkeyReader(YamlReader yaml, Value section) {
                                         .ifPresent(problem -> yaml.error(given.at(), problem)));
         List<Valkey> all =
                 users.stream()
-                        .map(name -> new Valkey(name, on, port(name), section.pairs("settings")))
+                        .map(name -> new Valkey(name, on, port(name), settings(name, applications)))
                         .toList();
         for (Application application : applications) {
             if (all.stream().anyMatch(valkey -> valkey.set().equals(application.name()))) {
@@ -45,6 +49,21 @@ record ValkeyReader(YamlReader yaml, Value section) {
             }
         }
         return all;
+    }
+
+    /** An application's limit of memory is the default of its servers' {@code maxmemory}. */
+    private Map<String, String> settings(String name, List<Application> applications) {
+        Map<String, String> settings = new HashMap<>();
+        applications.stream()
+                .filter(application -> application.name().equals(name))
+                .flatMap(application -> application.deployment().limits().memory().stream())
+                .forEach(
+                        size ->
+                                settings.put(
+                                        ValkeyParameter.MAXMEMORY.label(),
+                                        size.toLowerCase(Locale.ROOT) + "b"));
+        settings.putAll(section.pairs("settings"));
+        return settings;
     }
 
     private int port(String application) {

@@ -79,6 +79,18 @@ class ValkeyPlanTest {
     }
 
     @Test
+    void applicationsMemoryLimit_isTheDefaultOfMaxmemory() {
+        String limited = FILE.replace("./server", "./server, limits: {memory: 512M}");
+        String own = VALKEY.replace("]}", "], settings: {maxmemory: 0}}");
+
+        assertThat(sites(FILE + VALKEY).getFirst().valkeys().getFirst().settings()).isEmpty();
+        assertThat(sites(limited + VALKEY).getFirst().valkeys().getFirst().settings())
+                .containsEntry("maxmemory", "512mb");
+        assertThat(sites(limited + own).getFirst().valkeys().getFirst().settings())
+                .containsEntry("maxmemory", "0");
+    }
+
+    @Test
     void oneMachine_hasOneServer() {
         String file = FILE.replaceFirst(", n2: .*}", "}").replace(", n2", "");
 

@@ -17,9 +17,13 @@ import io.aplomb.linux.nftables.Hook;
 import io.aplomb.linux.nftables.NfTables;
 import io.aplomb.linux.nftables.Register;
 import io.aplomb.linux.nftables.Verdict;
+import io.aplomb.platform.compile.NetworkPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +49,9 @@ final class FirewallTable {
     private static final byte SYN = 0x02;
     private static final byte SYN_AND_ACK = 0x12;
 
+    /** IFNAMSIZ, the size of an interface's name with its final zeros. */
+    private static final int NAME_BYTES = 16;
+
     // Offsets in the headers of IPv4, IPv6 and TCP.
     private static final int SOURCE_4 = 12;
     private static final int SOURCE_6 = 8;
@@ -52,31 +59,44 @@ final class FirewallTable {
     private static final int DESTINATION_PORT = 2;
     private static final int FLAGS = 13;
 
+    /** The senders that a port admits, and those that it admits only from the tunnel. */
+    private record Admission(List<String> senders, List<String> tunneled) {}
+
+    private final String device;
     private List<InternalPort> installed = List.of();
+    private List<String> installedPeers = List.of();
     private int generation;
+
+    /** Creates the object for a machine whose tunnel has a device of this name. */
+    FirewallTable(String device) {
+        this.device = device;
+    }
 
     /**
      * Replaces the table if the ports have changed, or if any program has changed the ruleset.
      * Without ports, it removes the table.
+     *
+     * @param peers the addresses whose packets to a tunneled port must arrive through the tunnel
      */
-    void enforce(List<InternalPort> ports) throws IOException {
+    void enforce(List<InternalPort> ports, List<String> peers) throws IOException {
         if (ports.isEmpty() && installed.isEmpty()) {
             return;
         }
         try (NfTables tables = NfTables.open()) {
             int before = tables.generation();
-            if (before != generation || !ports.equals(installed)) {
+            if (before != generation || !ports.equals(installed) || !peers.equals(installedPeers)) {
                 tables.apply(
                         ports.isEmpty()
                                 ? new Batch().removeTable(Family.INET, TABLE)
-                                : table(ports));
+                                : table(ports, peers));
                 installed = ports;
+                installedPeers = peers;
                 generation = before + 1;
             }
         }
     }
 
-    private static Batch table(List<InternalPort> ports) {
+    private Batch table(List<InternalPort> ports, List<String> peers) {
         Batch batch =
                 new Batch()
                         .clearTable(Family.INET, TABLE)
@@ -105,12 +125,14 @@ final class FirewallTable {
                 new Meta(MetaKey.INPUT_INTERFACE, VALUE),
                 compare(Relation.EQUAL, loopback),
                 ACCEPT);
-        Map<List<String>, String> chains = new HashMap<>();
+        Map<Admission, String> chains = new HashMap<>();
         for (InternalPort port : ports) {
             String chain =
                     chains.computeIfAbsent(
-                            port.senders(),
-                            senders -> addSenders(batch, "senders" + chains.size(), senders));
+                            new Admission(
+                                    port.senders(),
+                                    NetworkPolicy.isTunneled(port) ? peers : List.of()),
+                            admission -> addSenders(batch, "senders" + chains.size(), admission));
             add(
                     batch,
                     INPUT,
@@ -125,7 +147,7 @@ final class FirewallTable {
     }
 
     /** Adds a chain that drops the packets of all other senders, and returns its name. */
-    private static String addSenders(Batch batch, String chain, List<String> senders) {
+    private String addSenders(Batch batch, String chain, Admission admission) {
         batch.addChain(Family.INET, TABLE, chain, null);
         // The answer to these source ports would bypass the tunnel, and could reach a forged
         // address.
@@ -139,25 +161,41 @@ final class FirewallTable {
                     comparePort(Relation.EQUAL, port),
                     new Decide(new Verdict.Drop()));
         }
-        for (String sender : senders) {
-            IpNetwork network = Objects.requireNonNull(IpNetwork.parse(sender), sender);
-            boolean v6 = network.address().v6();
-            byte[] mask =
-                    (v6 ? IpAddress.v6(-1, -1) : IpAddress.v4(-1))
-                            .masked(network.prefixBits())
-                            .toBytes();
-            add(
+        byte[] name = Arrays.copyOf(device.getBytes(StandardCharsets.US_ASCII), NAME_BYTES);
+        for (String peer : admission.tunneled()) {
+            addFrom(
                     batch,
                     chain,
-                    new Meta(MetaKey.NETWORK_PROTOCOL, VALUE),
-                    compare(Relation.EQUAL, v6 ? IPV6 : IPV4),
-                    new Payload(Base.NETWORK, v6 ? SOURCE_6 : SOURCE_4, mask.length, VALUE),
-                    mask(mask),
-                    compare(Relation.EQUAL, network.address().toBytes()),
-                    ACCEPT);
+                    peer,
+                    new Meta(MetaKey.INPUT_INTERFACE_NAME, VALUE),
+                    compare(Relation.NOT_EQUAL, name),
+                    new Expression.Counter(),
+                    new Decide(new Verdict.Drop()));
         }
+        admission.senders().forEach(sender -> addFrom(batch, chain, sender, ACCEPT));
         add(batch, chain, new Expression.Counter(), new Decide(new Verdict.Drop()));
         return chain;
+    }
+
+    /** Adds a rule for the packets from an address or a network. */
+    private static void addFrom(Batch batch, String chain, String sender, Expression... rest) {
+        IpNetwork network = Objects.requireNonNull(IpNetwork.parse(sender), sender);
+        boolean v6 = network.address().v6();
+        byte[] mask =
+                (v6 ? IpAddress.v6(-1, -1) : IpAddress.v4(-1))
+                        .masked(network.prefixBits())
+                        .toBytes();
+        List<Expression> rule =
+                new ArrayList<>(
+                        List.of(
+                                new Meta(MetaKey.NETWORK_PROTOCOL, VALUE),
+                                compare(Relation.EQUAL, v6 ? IPV6 : IPV4),
+                                new Payload(
+                                        Base.NETWORK, v6 ? SOURCE_6 : SOURCE_4, mask.length, VALUE),
+                                mask(mask),
+                                compare(Relation.EQUAL, network.address().toBytes())));
+        rule.addAll(List.of(rest));
+        batch.addRule(Family.INET, TABLE, chain, rule);
     }
 
     private static void add(Batch batch, String chain, Expression... rule) {

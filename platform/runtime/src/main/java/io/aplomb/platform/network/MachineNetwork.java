@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MachineNetwork {
     private final Path file;
-    private final FirewallTable table = new FirewallTable();
+    private final FirewallTable table;
     private final Tunnel tunnel;
     private @Nullable Settings saved;
 
@@ -36,6 +36,7 @@ final class MachineNetwork {
 
     MachineNetwork(StateDirectory state, String device) {
         this.file = state.network();
+        this.table = new FirewallTable(device);
         this.tunnel = new Tunnel(device, state.path().resolve("tunnel.key"));
     }
 
@@ -62,7 +63,10 @@ final class MachineNetwork {
         List<String> problems = new ArrayList<>();
         attempt(
                 "the internal ports are not closed",
-                () -> table.enforce(settings.firewall() ? settings.ports() : List.of()),
+                () ->
+                        table.enforce(
+                                settings.firewall() ? settings.ports() : List.of(),
+                                settings.tunnel().map(Tunnel.Settings::routed).orElse(List.of())),
                 problems);
         attempt(
                 "the WireGuard tunnel has failed",

@@ -101,9 +101,24 @@ record NetworkState(ClusterState state, String self) {
         ports.addAll(filePorts);
         DRILL.read(state, self).ifPresent(drill -> ports.addAll(drill.ports()));
         Set<String> senders = senders(policy);
+        // A member's further addresses are not routed into the tunnel, so any host could forge one.
+        Set<String> tunneled = new TreeSet<>(senders);
+        if (policy.encryption() == NetworkPolicy.Encryption.ON) {
+            state.membership().members().stream()
+                    .flatMap(member -> member.addresses().stream().skip(1))
+                    .forEach(address -> canonical(address).ifPresent(tunneled::remove));
+            tunneled.addAll(policy.senders());
+        }
         return new MachineNetwork.Settings(
                 policy.firewall(),
-                InternalPort.merge(ports).stream().map(port -> port.admitting(senders)).toList(),
+                InternalPort.merge(ports).stream()
+                        .map(
+                                port ->
+                                        port.admitting(
+                                                NetworkPolicy.isTunneled(port)
+                                                        ? tunneled
+                                                        : senders))
+                        .toList(),
                 canonical(member().addresses().getFirst())
                         .filter(_ -> policy.encryption() != NetworkPolicy.Encryption.OFF)
                         .map(address -> tunnel(policy, address)));

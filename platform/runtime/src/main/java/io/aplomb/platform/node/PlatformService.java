@@ -8,6 +8,7 @@ import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.process.TestedVersions;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.linux.TcpTable;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
 import java.io.IOException;
@@ -43,7 +44,7 @@ public final class PlatformService implements DaemonService {
                 .onVoid(MachineClient.SECRET_FILE, LocalSystem::createSecretFile)
                 .on(MachineClient.CHECK, page -> new MachineClient.Problem(LocalSystem.check(page)))
                 .on(MachineClient.CHECK_ADDRESS, PlatformService::checkAddress)
-                .on(MachineClient.CONNECTIONS, TcpSockets::connections)
+                .on(MachineClient.CONNECTIONS, TcpTable::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);
         releases.addUploadHandlers(operations);
         addDrillHandlers(operations, journal);

@@ -3,6 +3,7 @@ package io.aplomb.platform.node;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.linux.TcpTable;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class ServerFaults {
     private ServerFaults() {}
 
     static void kill(int port) throws IOException {
-        List<ProcessHandle> listeners = TcpSockets.listeners(port);
+        List<ProcessHandle> listeners = listeners(port);
         announce("kills", port);
         listeners.forEach(ProcessHandle::destroyForcibly);
     }
@@ -34,7 +35,7 @@ final class ServerFaults {
     static void hang(int port, long durationMs) throws IOException {
         String seconds = BigDecimal.valueOf(Math.clamp(durationMs, 0, MAX_HANG_MS), 3).toString();
         List<String> command = new ArrayList<>(List.of("sh", "-c", HANG, seconds));
-        TcpSockets.listeners(port).stream()
+        listeners(port).stream()
                 .flatMap(each -> Stream.concat(Stream.of(each), each.descendants()))
                 .distinct()
                 .forEach(each -> command.add(Long.toString(each.pid())));
@@ -59,5 +60,23 @@ final class ServerFaults {
                             .formatted(verb, EventJournal.nodeName(System.getenv()), port);
             events.emit(EventKind.ACT, title, "", Map.of());
         }
+    }
+
+    /**
+     * Returns the processes that listen on a port. The daemon and systemd hold listening sockets on
+     * behalf of others, and are left out.
+     *
+     * @throws IOException if there is none
+     */
+    private static List<ProcessHandle> listeners(int port) throws IOException {
+        List<ProcessHandle> listeners =
+                TcpTable.listeners(port).stream()
+                        .filter(pid -> pid != 1 && pid != ProcessHandle.current().pid())
+                        .flatMap(pid -> ProcessHandle.of(pid).stream())
+                        .toList();
+        if (listeners.isEmpty()) {
+            throw new IOException("no process listens on port " + port);
+        }
+        return listeners;
     }
 }

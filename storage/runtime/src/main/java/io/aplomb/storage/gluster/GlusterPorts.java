@@ -3,6 +3,7 @@ package io.aplomb.storage.gluster;
 import io.aplomb.base.net.InternalPort;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.storage.program.Program;
+import io.aplomb.storage.volume.Brick;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import java.util.stream.IntStream;
 /** The TCP ports of Gluster's servers on this machine. Thread-safe. */
 public final class GlusterPorts {
     private static final Path CONFIGURATION = Path.of("/etc/glusterfs/glusterd.vol");
-    private static final int GLUSTERD = 24_007;
     private static final int FIRST_BRICK = 49_152;
     private static final int LAST_BRICK = 49_251;
     private static final Pattern PACKAGED_LIMIT =
@@ -49,7 +49,7 @@ public final class GlusterPorts {
         List<InternalPort> ports =
                 new ArrayList<>(
                         List.of(
-                                InternalPort.tcp(GLUSTERD),
+                                InternalPort.tcp(Brick.GLUSTERD_PORT),
                                 new InternalPort("tcp", FIRST_BRICK, LAST_BRICK, List.of())));
         running().stream()
                 .filter(port -> port < FIRST_BRICK || port > LAST_BRICK)

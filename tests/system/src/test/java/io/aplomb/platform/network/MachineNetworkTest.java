@@ -140,6 +140,30 @@ class MachineNetworkTest {
         assertThat(second.state.path()).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.", "2001:db8::"})
+    void peersAddress_outsideTheTunnel_reachesOnlyTheClustersPorts_onEveryAddress(String prefix)
+            throws Exception {
+        String server = first.addAddress(prefix + 1);
+        String entry = first.addAddress(prefix + 100);
+        String peer = second.addAddress(prefix + 2);
+        first.listen(PORT, NetworkPolicy.STORE_PORT);
+        List<InternalPort> ports =
+                Stream.of(PORT, NetworkPolicy.STORE_PORT)
+                        .map(port -> InternalPort.tcp(port).admitting(List.of(peer)))
+                        .toList();
+        first.enforce(new Settings(true, ports, Optional.empty()));
+        assertThat(second.connects(peer, entry, PORT, ANSWER_MS)).isTrue();
+
+        first.enforce(new Settings(true, ports, tunnel(server, peer, second).tunnel()));
+
+        assertThat(second.connects(peer, server, NetworkPolicy.STORE_PORT, ANSWER_MS)).isTrue();
+        assertThat(second.connects(peer, entry, PORT, REFUSAL_MS)).isFalse();
+        assertThat(second.connects(peer, server, PORT, REFUSAL_MS)).isFalse();
+        second.enforce(tunnel(peer, server, first));
+        assertThat(second.connects(peer, server, PORT, ANSWER_MS)).isTrue();
+    }
+
     private static Settings tunnel(String self, String address, Host peer) throws IOException {
         return new Settings(
                 false,
