@@ -491,7 +491,8 @@ final class ProblemCases {
                                 safe,
                                 List.of(),
                                 Optional.empty(),
-                                List.of(member))));
+                                List.of(member),
+                                "")));
     }
 
     private static List<DetectedProblem> heartbeats(boolean connected, boolean heard, long gapMs) {

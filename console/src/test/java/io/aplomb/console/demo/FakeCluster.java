@@ -220,7 +220,8 @@ final class FakeCluster {
                 true,
                 List.of(5432),
                 Optional.empty(),
-                members);
+                members,
+                "");
     }
 
     private ResourceStatus resource(String id, String agent) {

@@ -10,7 +10,7 @@ import io.aplomb.storage.backup.node.Backups;
 record DataTools(Backups backups, ClusterPrograms programs, DaemonContext daemon) {
     DatabaseTool databaseTool() {
         return new DatabaseTool(
-                new MemberClient(daemon.transport()),
+                new MemberClient(daemon.transport(), daemon.pooled()),
                 programs.find("pcs"),
                 daemon.state(),
                 (call, set) -> backupTool().renew(call, set));

@@ -46,7 +46,10 @@ record DatabaseService(Databases databases, Backups backups) implements DaemonSe
 
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
-        databases.attach(node, new SiteGate(node, daemon.state())::database);
+        databases.attach(
+                node,
+                new SiteGate(node, daemon.state())::database,
+                new MemberClient(daemon.transport(), daemon.pooled()));
     }
 
     @Override

@@ -35,7 +35,8 @@ class RequiredPortsTest {
                         true,
                         List.of(3306, 4567),
                         Optional.of(new DatabaseStatus.DatabaseArbitrator("witness", 4567)),
-                        List.of(member));
+                        List.of(member),
+                        "");
         var configurations =
                 new Configurations(List.of(), List.of(), List.of(), List.of(), List.of(database));
 

@@ -26,7 +26,8 @@ class MemberProgressTest {
                         false,
                         List.of(),
                         Optional.empty(),
-                        List.of(member));
+                        List.of(member),
+                        "");
         long before = progress.observe(List.of());
         return progress.observe(List.of(set)) > before;
     }

@@ -6,6 +6,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.Verification;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -125,6 +126,13 @@ public interface DatabaseAdmin {
      */
     void switchOver(String set, Change.Switchover request)
             throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Compares the contents of each replica with the primary's while the application writes, stores
+     * the result, and returns it. A server that is down counts as not compared. It fails only if
+     * the set has no primary, or the result cannot be stored.
+     */
+    Verification verify(String set) throws CommandFailure, IOException, InterruptedException;
 
     /** Stops a set and removes it from the cluster, if it exists. Its data stays on the disks. */
     void remove(String set) throws CommandFailure, IOException, InterruptedException;

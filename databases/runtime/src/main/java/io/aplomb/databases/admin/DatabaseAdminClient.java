@@ -8,6 +8,7 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.databases.model.Verification;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import java.io.IOException;
@@ -54,6 +55,8 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
             new Operation<>("db-admin.switchover-warnings", String.class, String[].class);
     private static final Operation<Move, Empty> SWITCH_OVER =
             Operation.of("db-admin.switch-over", Move.class);
+    private static final Operation<String, Verification> VERIFY =
+            new Operation<>("db-admin.verify", String.class, Verification.class);
     private static final Operation<String, Empty> REMOVE =
             Operation.of("db-admin.remove", String.class);
 
@@ -114,6 +117,7 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
         handlers.onVoid(
                 SWITCH_OVER,
                 (admin, request) -> admin.switchOver(request.set(), request.switchover()));
+        handlers.on(VERIFY, DatabaseAdmin::verify);
         handlers.onVoid(REMOVE, DatabaseAdmin::remove);
     }
 
@@ -221,6 +225,11 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
     public void switchOver(String set, Change.Switchover request)
             throws CommandFailure, IOException {
         channel.call(SWITCH_OVER, new Move(set, request));
+    }
+
+    @Override
+    public Verification verify(String set) throws CommandFailure, IOException {
+        return channel.call(VERIFY, set);
     }
 
     @Override

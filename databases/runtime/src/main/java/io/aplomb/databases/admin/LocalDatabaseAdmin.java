@@ -22,8 +22,10 @@ import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.model.Verification;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.databases.node.Verifier;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
@@ -289,6 +291,20 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     public void switchOverToBest(SetStore store)
             throws CommandFailure, IOException, InterruptedException {
         Switchovers.switchOver(this, store, new Change.Switchover("", DRAIN.toMillis(), false));
+    }
+
+    @Override
+    public Verification verify(String name)
+            throws CommandFailure, IOException, InterruptedException {
+        SetStore store = store(name);
+        ReplicaSet set = store.set();
+        if (!Verifier.hasPrimary(set)) {
+            throw CommandFailure.because(
+                    "the set '%s' has no primary to compare with".formatted(name),
+                    "  see: aplomb db explain " + name);
+        }
+        return new Verifier(store, peers, this::progress)
+                .run(set.members().stream().map(Member::node).toList());
     }
 
     @Override

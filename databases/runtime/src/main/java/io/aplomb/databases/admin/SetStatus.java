@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param primary the primary, which during an election is the former one
  * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
+ * @param verification the result of the last comparison of the servers, as one line
  */
 public record SetStatus(
         String name,
@@ -46,7 +47,8 @@ public record SetStatus(
         boolean paused,
         boolean protectedByReplica,
         List<Integer> ports,
-        List<MemberStatus> members) {
+        List<MemberStatus> members,
+        String verification) {
 
     /** A slower node is shown without its live state. */
     private static final Duration COLLECT_LIMIT = Duration.ofSeconds(3);
@@ -78,10 +80,7 @@ public record SetStatus(
     /** Asks the nodes that are online for their live state, in parallel. */
     public static SetStatus collect(SetStore store, MemberClient peers) {
         ReplicaSet set = store.set();
-        return of(
-                set,
-                store.isPaused(),
-                askAll(set.members(), node -> peers.status(node, set.name())));
+        return of(store, askAll(set.members(), node -> peers.status(node, set.name())));
     }
 
     /**
@@ -135,7 +134,8 @@ public record SetStatus(
     }
 
     /** Combines the committed state with the live states that are known, by node. */
-    public static SetStatus of(ReplicaSet set, boolean paused, Map<String, ServerStatus> live) {
+    private static SetStatus of(SetStore store, Map<String, ServerStatus> live) {
+        ReplicaSet set = store.set();
 
         return new SetStatus(
                 set.name(),
@@ -143,7 +143,7 @@ public record SetStatus(
                 set.epoch(),
                 phase(set),
                 set.primary(),
-                paused,
+                store.isPaused(),
                 set.isProtected(),
                 set.settings().ports(),
                 set.members().stream()
@@ -154,7 +154,8 @@ public record SetStatus(
                                                 each,
                                                 live.getOrDefault(
                                                         each.node(), ServerStatus.UNKNOWN)))
-                        .toList());
+                        .toList(),
+                store.verifications().state().summary());
     }
 
     private static MemberStatus member(ReplicaSet set, Member member, ServerStatus live) {
@@ -204,7 +205,7 @@ public record SetStatus(
                     local.load(node.self(), name)
                             .map(own -> Map.of(node.self(), own))
                             .orElse(Map.of());
-            all.add(of(set, store.isPaused(), live).forPlatform(set.settings(), loads));
+            all.add(of(store, live).forPlatform(set.settings(), loads));
         }
         return all;
     }
@@ -240,7 +241,8 @@ public record SetStatus(
                 protectedByReplica,
                 ports,
                 arbitrator,
-                all);
+                all,
+                verification);
     }
 
     /** Returns the status as a heading and a table. */
@@ -270,9 +272,15 @@ public record SetStatus(
         if (phase == DatabasePhase.STANDBY || phase == DatabasePhase.SUSPENDED) {
             safety = "this site does not hold the ticket";
         }
-        return "%s (%s): %s in epoch %d; %s\n%s"
+        return "%s (%s): %s in epoch %d; %s\n%sCopies: %s\n"
                 .formatted(
-                        name, engine, phase, epoch, paused ? "PAUSED" : safety, TextTable.of(rows));
+                        name,
+                        engine,
+                        phase,
+                        epoch,
+                        paused ? "PAUSED" : safety,
+                        TextTable.of(rows),
+                        verification);
     }
 
     private static String notes(MemberStatus member) {

@@ -33,6 +33,7 @@ public final class DatabaseTool implements Tool {
                     .add("status", StatusCommands::status)
                     .add("explain", StatusCommands::explain)
                     .add("history", StatusCommands::history)
+                    .add("verify", StatusCommands::verify)
                     .add("switchover", RoleCommands::switchover)
                     .add("failover", RoleCommands::failover)
                     .add("add-database", SetupCommands::addDatabase)

@@ -8,7 +8,9 @@ import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.model.HistoryEntry;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.model.Verification;
 import io.aplomb.databases.node.SetStore;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The subcommands that change nothing: status, history and explain. */
+/** The subcommands that change no data: status, history, explain and verify. */
 final class StatusCommands {
 
     private StatusCommands() {}
@@ -74,5 +76,19 @@ final class StatusCommands {
                         Explanation.of(store.set(), store.isPaused(), System.currentTimeMillis()));
         lines.addAll(SetStatus.warnings(store.set(), call.peers()));
         return call.print(lines, String.join("\n", lines) + "\n");
+    }
+
+    /**
+     * Returns the exit code of diff(1): 1 for a difference, and 2 if something was not compared.
+     */
+    static int verify(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        String name = call.operand(0);
+        Verification result = call.admin().verify(name);
+        call.print(result, result.text(name));
+        return switch (result.verdict()) {
+            case EQUAL -> 0;
+            case DIFFERENT -> 1;
+            case INCOMPLETE -> 2;
+        };
     }
 }

@@ -9,6 +9,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
@@ -228,6 +229,11 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public boolean needsRestart() throws IOException {
         return new ParameterOptions(instance).needsRestart();
+    }
+
+    @Override
+    public Contents contents() {
+        return ordinary.contents();
     }
 
     @Override

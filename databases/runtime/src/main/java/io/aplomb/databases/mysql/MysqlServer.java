@@ -8,6 +8,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
@@ -241,6 +242,11 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public boolean needsRestart() throws IOException {
         return new ParameterOptions(instance).needsRestart();
+    }
+
+    @Override
+    public Contents contents() {
+        return new MysqlContents(instance);
     }
 
     @Override

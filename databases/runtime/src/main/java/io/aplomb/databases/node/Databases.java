@@ -51,6 +51,7 @@ public final class Databases implements AutoCloseable {
     private volatile boolean caughtUp;
 
     private volatile @Nullable Arbitrators arbitrators;
+    private volatile @Nullable VerificationSchedule verifications;
     private volatile Function<String, WritePermission> permissions = _ -> WritePermission.UNKNOWN;
 
     /** Creates the object for a state directory, without touching it. */
@@ -68,7 +69,8 @@ public final class Databases implements AutoCloseable {
      *
      * @param site gives the site's permission for a set, by its name
      */
-    public void attach(ClusterNode started, Function<String, WritePermission> site) {
+    public void attach(
+            ClusterNode started, Function<String, WritePermission> site, MemberClient peers) {
         close();
         permissions = site;
         resumedSession.set(0);
@@ -77,6 +79,9 @@ public final class Databases implements AutoCloseable {
         arbitrators = new Arbitrators(started, AgentPaths.of(started.self(), state));
         started.subscribeState(now -> changed(started, now));
         started.subscribeState(new LostClients(started)::stateChanged);
+        VerificationSchedule schedule = new VerificationSchedule(started, peers);
+        verifications = schedule;
+        schedule.start();
     }
 
     private void changed(ClusterNode source, ClusterState now) {
@@ -216,6 +221,8 @@ public final class Databases implements AutoCloseable {
 
     /** Adds the handlers of the requests that {@link MemberClient} sends. */
     public void addHandlers(Operations operations) {
+        operations.on(
+                MemberClient.READ, request -> member(request.set()).contents().handle(request));
         operations
                 .on(MemberClient.STATUS, set -> member(set).status())
                 .on(MemberClient.LOAD, set -> new MemberClient.Load(member(set).load()))
@@ -313,6 +320,7 @@ public final class Databases implements AutoCloseable {
     @Override
     public synchronized void close() {
         Optional.ofNullable(arbitrators).ifPresent(Arbitrators::close);
+        Optional.ofNullable(verifications).ifPresent(VerificationSchedule::stop);
         try {
             for (LocalMember member : members.values()) {
                 member.close();

@@ -23,6 +23,7 @@ import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
+import io.aplomb.databases.verify.ContentSessions;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import io.aplomb.host.time.SystemClock;
@@ -74,6 +75,7 @@ final class LocalMember {
     private final Loop prober;
     private final NodeEnvironment environment;
     private final UpgradeTasks upgradeTasks = new UpgradeTasks();
+    private final ContentSessions contents;
     private final AccessCheck access = new AccessCheck();
     private volatile Health lastHealth = Health.ALIVE;
     private volatile @Nullable RoleEndpoint endpoint;
@@ -108,6 +110,7 @@ final class LocalMember {
         this.environment =
                 new NodeEnvironment(node, paths, store::set, this::wakeWorker, this::tryCommit);
         this.server = Engines.open(environment);
+        this.contents = new ContentSessions(server::contents);
         this.load = new LoadSampler(server::activity, System::nanoTime, Thread::startVirtualThread);
         this.worker = new Worker(node, store, environment, server, session);
         this.observer =
@@ -195,6 +198,10 @@ final class LocalMember {
 
     HandOverCheck handOverCheck() {
         return server.handOverCheck();
+    }
+
+    ContentSessions contents() {
+        return contents;
     }
 
     void checkClone() throws IOException, InterruptedException {
@@ -469,6 +476,7 @@ final class LocalMember {
 
         Optional.ofNullable(endpoint).ifPresent(RoleEndpoint::close);
         upgradeTasks.cancel();
+        contents.close();
         observer.stop();
         prober.stop();
         if (!worker.stop(JOIN_LIMIT)) {

@@ -11,6 +11,7 @@ import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
+import io.aplomb.databases.verify.ContentRequest;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
@@ -23,8 +24,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A client of the {@link Databases} of any machine. Thread-safe; its calls block. */
-public record MemberClient(Transport transport) {
+/**
+ * A client of the {@link Databases} of any machine. Thread-safe; its calls block.
+ *
+ * @param pooled carries the many short requests of a verification
+ */
+public record MemberClient(Transport transport, Transport pooled) {
+    /** The request that a machine passes on to the primary at the other site. */
+    public static final Operation<ContentRequest, ContentRequest.Reply> READ_AT_OTHER_SITE =
+            new Operation<>(
+                    "databases.read-at-other-site",
+                    ContentRequest.class,
+                    ContentRequest.Reply.class);
+
+    static final Operation<ContentRequest, ContentRequest.Reply> READ =
+            new Operation<>("databases.read", ContentRequest.class, ContentRequest.Reply.class);
     static final Operation<String, ServerStatus> STATUS =
             new Operation<>("databases.status", String.class, ServerStatus.class);
     static final Operation<String, Load> LOAD =
@@ -108,6 +122,21 @@ public record MemberClient(Transport transport) {
     record GroupKey(String set, String digest) {}
 
     record Copy(String set, String id) {}
+
+    /** Creates a client that has one transport for all requests. */
+    public MemberClient(Transport transport) {
+        this(transport, transport);
+    }
+
+    /** Sends a request of a verification to a node's server. */
+    public ContentRequest.Reply read(String node, ContentRequest request) throws IOException {
+        return pooled.call(node, READ, request);
+    }
+
+    /** Like {@link #read}, for the primary that a node of a standby set follows. */
+    ContentRequest.Reply readAtOtherSite(String node, ContentRequest request) throws IOException {
+        return pooled.call(node, READ_AT_OTHER_SITE, request);
+    }
 
     /** Returns the live state of a node's server. */
     public ServerStatus status(String node, String set) throws IOException {

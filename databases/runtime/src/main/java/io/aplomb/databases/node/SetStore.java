@@ -90,6 +90,16 @@ public final class SetStore {
         return set;
     }
 
+    /** Returns the set after every commit that precedes the call, which requires a quorum. */
+    ReplicaSet latest() throws IOException, InterruptedException {
+        return value.readLatest().orElseThrow();
+    }
+
+    /** Returns the results of the set's verifications. */
+    public VerificationStore verifications() {
+        return new VerificationStore(node, this, name);
+    }
+
     /** Returns whether nothing may happen automatically in the whole set. */
     public synchronized boolean isPaused() {
         return isPausedOn(set().primary()) || permissions.apply(name) == WritePermission.UNKNOWN;
@@ -119,6 +129,7 @@ public final class SetStore {
 
     /** Commits a new set. It replaces the state of a set whose resource was deleted. */
     public void create(ReplicaSet set) throws IOException, InterruptedException {
+        verifications().remove();
         value.create(set);
     }
 

@@ -60,6 +60,7 @@ final class Worker {
     private final long session;
     private final Planner planner;
     private final ReplicationLogin login;
+    private final MemberVerification verification;
     private final Loop loop;
 
     /** Counts the steps on the server, each of which makes an earlier probe's result outdated. */
@@ -109,6 +110,7 @@ final class Worker {
         this.session = session;
         this.planner = Planner.of(store.set().settings().engine(), node.self());
         this.login = new ReplicationLogin(server, planner);
+        this.verification = new MemberVerification(store, environment);
         this.loop =
                 new Loop("db-" + store.set().name(), this::round, this::pauseMs)
                         .onPlatformThread()
@@ -189,6 +191,9 @@ final class Worker {
             Step step = planner.next(set, observed, stalled, SystemClock.nowMs());
             if (step instanceof Step.Wait && isSteady(observed)) {
                 adjustRetainedLog(set);
+                if (Verifier.hasPrimary(set)) {
+                    verification.commitEvents(set);
+                }
             }
             return perform(step, set);
         } catch (IOException | RefusedException failed) {
@@ -199,7 +204,7 @@ final class Worker {
     }
 
     private Observation observe() {
-        Observation observed = server.observe();
+        Observation observed = verification.withFault(server.observe());
         return lacksData && !(observed instanceof Observation.Stopped)
                 ? new Observation.Unavailable(DATA_LOST)
                 : observed;
@@ -400,6 +405,9 @@ final class Worker {
                     server.stop();
                 }
                 server.follow(follow);
+                if (follow.request() == Member.Request.CLONE) {
+                    verification.cloned();
+                }
             }
             case Step.Stop _ -> server.stop();
             case Step.Kill _ -> server.kill();

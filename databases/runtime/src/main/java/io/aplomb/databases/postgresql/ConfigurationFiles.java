@@ -102,8 +102,8 @@ final class ConfigurationFiles {
         }
         String daemon = account.switched() ? "root" : account.name();
         String users =
-                "aplomb %s %s\naplomb %s postgres\naplomb postgres postgres\n"
-                        .formatted(daemon, Session.MONITOR, daemon);
+                "aplomb %s %s\naplomb %s postgres\naplomb postgres postgres\naplomb %s %s\n"
+                        .formatted(daemon, Session.MONITOR, daemon, daemon, VerifyingSession.ROLE);
         boolean changed = replaceBlock(files.access(), accessRules());
         changed |= admitOwners(files.access());
         changed |= replaceBlock(files.users(), users);
@@ -152,7 +152,9 @@ final class ConfigurationFiles {
     private String accessRules() {
         StringBuilder rules = new StringBuilder();
         rules.append("local postgres %s peer map=aplomb\n".formatted(localUsers));
-        rules.append("local all %s peer map=aplomb\n".formatted(Session.MONITOR));
+        rules.append(
+                "local all %s,%s peer map=aplomb\n"
+                        .formatted(Session.MONITOR, VerifyingSession.ROLE));
         Set<String> sources = new TreeSet<>();
         for (Member member : environment.set().members()) {
             String address = environment.address(member.node());

@@ -9,6 +9,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
@@ -423,6 +424,11 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public void restoreAccess() throws IOException, InterruptedException {
         access.restore(instance, !probes.problem().isEmpty());
+    }
+
+    @Override
+    public Contents contents() {
+        return new PostgresqlContents(environment, instance);
     }
 
     @Override

@@ -147,6 +147,9 @@ public interface DatabaseServer extends AutoCloseable {
      */
     boolean awaitReplication(Duration limit) throws IOException, InterruptedException;
 
+    /** Returns the server's data for one verification, without connecting. Thread-safe. */
+    Contents contents();
+
     /** Returns the means to examine the primary before a switchover. Thread-safe. */
     HandOverCheck handOverCheck();
 

@@ -42,6 +42,8 @@ public final class ServerProcesses {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcesses.class);
     private static final String SET_VARIABLE = "APLOMB_DATABASE";
     private static final String MARK_VARIABLE = "APLOMB_DATABASE_MARK";
+    private static final String STARTED = ".started";
+    private static final String UNCLEAN = ".unclean";
     private static final long POLL_MS = 2;
     private static final Duration SHUTDOWN_INTERVAL = Duration.ofSeconds(1);
     private static final long MAX_LOG_BYTES = 10 << 20;
@@ -54,6 +56,7 @@ public final class ServerProcesses {
     private final AgentPaths paths;
     private final Runnable onExit;
     private @Nullable ProcessStatus main; // guarded by this
+    private volatile boolean signalled;
 
     /**
      * Creates the object for a replica set, without touching any file.
@@ -97,6 +100,7 @@ public final class ServerProcesses {
             Path older = log().resolveSibling(name + ".log.1");
             Files.move(log(), older, StandardCopyOption.REPLACE_EXISTING);
         }
+        recordStart();
         Map<String, String> environment = new HashMap<>(SystemPrograms.ENVIRONMENT);
         environment.put(SET_VARIABLE, name);
         environment.put(MARK_VARIABLE, mark());
@@ -106,6 +110,36 @@ public final class ServerProcesses {
                 ChildProcess.start(
                         new Command("/usr/bin/env", arguments, environment, "/", log().toString()));
         ProcessTable.status(child.pid()).ifPresent(status -> watch(status, child));
+    }
+
+    /**
+     * Creates the file that only an orderly shutdown removes. A full disk must not prevent a start.
+     */
+    private void recordStart() {
+        signalled = false;
+        Path file = stateFile(Files.exists(stateFile(STARTED)) ? UNCLEAN : STARTED);
+        try {
+            if (!Files.exists(file)) {
+                Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                AtomicFile.write(file, new byte[0], AtomicFile.Mode.PRIVATE);
+            }
+        } catch (IOException failed) {
+            LOG.warn("{}: cannot write {}: {}", name, file, failed.getMessage());
+        }
+    }
+
+    /** Returns whether the server was started after a crash, a kill or a power failure. */
+    public boolean hasRestartedUncleanly() {
+        return Files.exists(stateFile(UNCLEAN));
+    }
+
+    /** Resets {@link #hasRestartedUncleanly}. */
+    public void forgetUncleanRestart() throws IOException {
+        Files.deleteIfExists(stateFile(UNCLEAN));
+    }
+
+    private Path stateFile(String suffix) {
+        return paths.state().resolve("databases").resolve(name + suffix);
     }
 
     /**
@@ -162,6 +196,7 @@ public final class ServerProcesses {
         OptionalInt pid = pid();
         if (pid.isPresent()) {
             Processes.signal(pid.getAsInt(), signal);
+            signalled = true;
         }
     }
 
@@ -194,6 +229,9 @@ public final class ServerProcesses {
                 return false;
             }
         }
+        if (signalled) {
+            Files.deleteIfExists(stateFile(STARTED));
+        }
         return true;
     }
 
@@ -210,6 +248,7 @@ public final class ServerProcesses {
      */
     public boolean kill(Account account, Predicate<ProcessStatus> others)
             throws IOException, InterruptedException {
+        signalled = false;
         return ProcessKiller.kill(
                 () -> {
                     List<Integer> left = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ public final class ValkeyConnection implements AutoCloseable {
     private final Socket socket;
     private final InputStream in;
     private int remainingBytes;
+    private Charset charset = StandardCharsets.UTF_8;
 
     /** The error of a server that has been running one script for several seconds. */
     static final class BusyException extends IOException {
@@ -85,14 +87,40 @@ public final class ValkeyConnection implements AutoCloseable {
      * @throws IOException also if the reply is an error; the connection must then be closed
      */
     public List<String> call(Object... command) throws IOException {
+        send(command);
+        return reply();
+    }
+
+    /** Like {@link #call}, for a reply that is an array. Each of its elements is flattened. */
+    List<List<String>> callForRows(Object... command) throws IOException {
+        send(command);
+        remainingBytes = MAX_REPLY_BYTES;
+        int type = in.read();
+        String line = line();
+        if (type != '*') {
+            throw new IOException(line);
+        }
+        List<List<String>> rows = new ArrayList<>();
+        for (int left = length(line); left > 0; left--) {
+            rows.add(value());
+        }
+        return rows;
+    }
+
+    /** Makes each character of an argument or a value stand for one byte, in place of UTF-8. */
+    void useBytes() {
+        charset = StandardCharsets.ISO_8859_1;
+    }
+
+    /** Sends a command, whose {@link #reply} is read later. */
+    void send(Object... command) throws IOException {
         StringBuilder request = new StringBuilder("*" + command.length + "\r\n");
         for (Object argument : command) {
             String text = argument.toString();
-            request.append('$').append(text.getBytes(StandardCharsets.UTF_8).length);
+            request.append('$').append(text.getBytes(charset).length);
             request.append("\r\n").append(text).append("\r\n");
         }
-        socket.getOutputStream().write(request.toString().getBytes(StandardCharsets.UTF_8));
-        return reply();
+        socket.getOutputStream().write(request.toString().getBytes(charset));
     }
 
     /** Returns the default sections of {@code INFO}. */
@@ -103,6 +131,10 @@ public final class ValkeyConnection implements AutoCloseable {
     /** Reads one reply, or one message of a subscription. */
     List<String> reply() throws IOException {
         remainingBytes = MAX_REPLY_BYTES;
+        return value();
+    }
+
+    private List<String> value() throws IOException {
         List<String> values = new ArrayList<>();
         for (long pending = 1; pending > 0; pending--) {
             int type = in.read();
@@ -112,7 +144,7 @@ public final class ValkeyConnection implements AutoCloseable {
                 case '*' -> pending += Math.max(0, length(line));
                 case '$' -> {
                     if (length(line) >= 0) {
-                        values.add(new String(read(length(line)), StandardCharsets.UTF_8));
+                        values.add(new String(read(length(line)), charset));
                         line();
                     }
                 }

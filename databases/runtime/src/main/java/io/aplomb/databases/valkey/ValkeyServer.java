@@ -8,6 +8,7 @@ import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
@@ -314,6 +315,11 @@ public final class ValkeyServer implements DatabaseServer {
     @Override
     public void restoreAccess() throws IOException {
         instance.configure();
+    }
+
+    @Override
+    public Contents contents() {
+        return new ValkeyContents(instance);
     }
 
     @Override

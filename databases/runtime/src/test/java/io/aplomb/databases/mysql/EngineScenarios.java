@@ -166,6 +166,11 @@ abstract class EngineScenarios {
     }
 
     @Test
+    void aVerificationFindsTheDifferencesAndNotTheWrites() throws Exception {
+        new VerificationScenario(primary(), replicas().getFirst()).run();
+    }
+
+    @Test
     void anOwnerHasTwoPasswordsDuringAChange() throws Exception {
         changePassword(PasswordChange.Stage.CHANGE, TestNode.PASSWORD, "abandoned");
         changePassword(PasswordChange.Stage.CHANGE, TestNode.PASSWORD, "next");

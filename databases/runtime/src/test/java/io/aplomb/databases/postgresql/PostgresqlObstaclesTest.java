@@ -18,6 +18,7 @@ import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.RecoveredCopy;
+import io.aplomb.databases.verify.Comparisons;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
@@ -130,6 +131,90 @@ final class PostgresqlObstaclesTest {
 
     private void shell(Node node, String script) throws Exception {
         account.run("sh", "-ec", "cd $0; " + script, node.data().toString());
+    }
+
+    @Test
+    void aVerification_duringWrites_findsOnlyThePagesThatWereChanged() throws Exception {
+        try (Session writer = primary.instance().connect(Session.MONITOR, "app", Polling.LIMIT)) {
+            writer.execute(
+                    """
+                    CREATE SCHEMA v; SET search_path = v;
+                    CREATE TABLE busy AS SELECT i, 0 AS n FROM generate_series(1, 2000) i;
+                    CREATE TABLE "Stale" (i int PRIMARY KEY, n int);
+                    INSERT INTO "Stale" SELECT i, 0 FROM generate_series(1, 2000) i;
+                    CREATE TABLE indexed (i int CONSTRAINT stale_index PRIMARY KEY);
+                    INSERT INTO indexed VALUES (1);
+                    CREATE TABLE torn AS SELECT 1 AS i;
+                    CREATE UNLOGGED TABLE scratch (i int)
+                    """);
+            String stale = writer.text("SELECT pg_relation_filepath('\"Stale\"')");
+            String index = writer.text("SELECT pg_relation_filepath('stale_index')");
+            String torn = writer.text("SELECT pg_relation_filepath('torn')");
+            String unlogged = "EXCLUDED app.v.scratch: an unlogged table is not replicated";
+            Comparisons.Write write =
+                    count ->
+                            writer.execute(
+                                    """
+                                    UPDATE busy SET n = n + 1 WHERE i IN (1, %d);
+                                    DROP TABLE IF EXISTS passing; CREATE TABLE passing AS SELECT 1 AS i
+                                    """
+                                            .formatted(count % 2000));
+            Comparisons.duringWrites(write, () -> assertThat(verify()).containsExactly(unlogged));
+
+            // The replica loses two writes, whose former pages have correct checksums.
+            stopReplicaAtCheckpoint();
+            shell(replica, "cp %s ../stale; cp %s ../index".formatted(stale, index));
+            writer.execute(
+                    "UPDATE \"Stale\" SET n = 1 WHERE i = 2000; INSERT INTO indexed VALUES (2)");
+            // A later read would set hint bits, and so send the whole page again.
+            writer.execute("VACUUM FREEZE \"Stale\", indexed");
+            follow(Member.Request.NONE);
+            stopReplicaAtCheckpoint();
+            shell(replica, "cp ../stale %s; cp ../index %s".formatted(stale, index));
+            follow(Member.Request.NONE);
+            for (Node each : nodes) {
+                shell(each, "printf x | dd of=%s bs=1 seek=4000 conv=notrunc".formatted(torn));
+            }
+
+            Comparisons.duringWrites(
+                    write,
+                    () ->
+                            assertThat(verify().stream().map(each -> each.split(":", 2)[0]))
+                                    .containsOnly(
+                                            "DIFFERS app.v.Stale",
+                                            "DAMAGED app.v.indexed",
+                                            "DAMAGED app.v.torn",
+                                            "EXCLUDED app.v.scratch"));
+            // The primary has the page in its buffers.
+            assertThat(Comparisons.findings(Comparisons.check(primary.server()::contents)))
+                    .containsExactly("DAMAGED app.v.torn: wrong checksum in " + torn);
+        } finally {
+            try (Session owner =
+                    primary.instance().connect(Session.MONITOR, "app", Polling.LIMIT)) {
+                owner.execute("DROP SCHEMA v CASCADE");
+            }
+            primary.query("CHECKPOINT");
+        }
+    }
+
+    private List<String> verify() throws InterruptedException {
+        return Comparisons.findings(
+                        Comparisons.compare(primary.server()::contents, replica.server()::contents))
+                .stream()
+                .filter(each -> !each.startsWith("NOT_COMPARED app.v.passing"))
+                .toList();
+    }
+
+    private void stopReplicaAtCheckpoint() throws Exception {
+        primary.query("CHECKPOINT");
+        String end = primary.query("SELECT pg_current_wal_flush_lsn()");
+        Polling.await(
+                "the replay",
+                () ->
+                        replica.query("SELECT pg_last_wal_replay_lsn() >= '%s'".formatted(end))
+                                .equals("t"),
+                () -> "");
+        replica.server().stop();
     }
 
     @Test

@@ -15,11 +15,14 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.model.Verification;
 import io.aplomb.databases.postgresql.LoopbackNode;
+import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.PasswordChange;
+import io.aplomb.databases.verify.Comparisons;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.time.Poll;
@@ -193,6 +196,70 @@ final class ValkeyServerTest {
         follow(first, "n2");
         assertThat(second.awaitReplication(LIMIT)).isTrue();
         assertThat(info("n2").number("sync_full")).isZero();
+    }
+
+    @Test
+    void verification_duringWrites_findsOnlyTheKeysThatWereChanged() throws Exception {
+        List<List<Object>> changes =
+                List.of(
+                        List.of("SETRANGE", "string", 20_000, "x"),
+                        List.of("HSET", "hash", 150, "other"),
+                        List.of("SREM", "set", 150),
+                        List.of("LSET", "list", 150, "other"),
+                        List.of("ZADD", "zset", 150.5, 150),
+                        List.of("XDEL", "stream", "150-0"),
+                        List.of("PERSIST", "\u00ff expiring"),
+                        List.of("DEL", "string"),
+                        List.of("SET", "surplus", 1));
+        try (ValkeyConnection client = connect("n1", "first");
+                ValkeyConnection copy = new Instance(node("n2")).connect()) {
+            client.useBytes();
+            copy.useBytes();
+            for (int database = changes.size(); database >= 0; database--) {
+                client.call("SELECT", database);
+                client.call("SET", "\u00ff expiring", "\u00fe", "EX", 3600);
+                client.call(
+                        "EVAL",
+                        """
+                        for i = 1, 200 do
+                          redis.call('APPEND', 'string', string.rep('s', 150)); redis.call('HSET', 'hash', i, i)
+                          redis.call('SADD', 'set', i); redis.call('RPUSH', 'list', i)
+                          redis.call('ZADD', 'zset', i + 0.1, i); redis.call('XADD', 'stream', i, 'f', i)
+                        end
+                        """,
+                        0);
+            }
+            client.call("PFADD", "visitors", "a");
+            assertThat(first.awaitReplication(LIMIT)).isTrue();
+            copy.call("PFCOUNT", "visitors");
+            copy.call("CONFIG", "SET", "replica-read-only", "no");
+            for (int i = 0; i < changes.size(); i++) {
+                copy.call("SELECT", i + 1);
+                copy.call(changes.get(i).toArray());
+            }
+            Comparisons.duringWrites(
+                    count -> {
+                        client.call("INCR", "count");
+                        client.call("SET", "lock", 1);
+                        client.call("SET", "brief" + count % 50, 1, "PX", 5);
+                        client.call("DEL", "lock");
+                    },
+                    () ->
+                            assertThat(
+                                            Comparisons.compare(first::contents, second::contents)
+                                                    .findings())
+                                    .allMatch(Verification.Finding::isFault)
+                                    .map(Verification.Finding::table)
+                                    .containsExactly(
+                                            "db1", "db2", "db3", "db4", "db5", "db6", "db7", "db8",
+                                            "db9"));
+        }
+        try (Contents contents = first.contents()) {
+            contents.hold("db0", "k61", 0);
+            call("n1", "SET", "a", 1);
+            call("n1", "DEL", "a");
+            assertThat(contents.release()).isFalse();
+        }
     }
 
     @Test

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param protectedByReplica whether a replica can take over automatically
  * @param ports the TCP ports on which the members must be reachable
  * @param arbitrator the arbitrator of a Galera cluster, which is not a member
+ * @param verification the result of the last comparison of the servers, as one line; empty if
+ *     unknown
  */
 public record DatabaseStatus(
         String name,
@@ -23,13 +25,15 @@ public record DatabaseStatus(
         boolean protectedByReplica,
         List<Integer> ports,
         Optional<DatabaseArbitrator> arbitrator,
-        List<DatabaseMember> members) {
+        List<DatabaseMember> members,
+        String verification) {
 
     public DatabaseStatus {
         ports = List.copyOf(ports);
         // JSON may omit the component.
         arbitrator = Objects.requireNonNullElse(arbitrator, Optional.empty());
         members = List.copyOf(members);
+        verification = Objects.requireNonNullElse(verification, "");
     }
 
     /**
@@ -99,7 +103,8 @@ public record DatabaseStatus(
                 protectedByReplica,
                 ports,
                 arbitrator,
-                changed);
+                changed,
+                verification);
     }
 
     /** The phase of a replica set. */

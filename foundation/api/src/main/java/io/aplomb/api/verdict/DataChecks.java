@@ -119,8 +119,13 @@ record DataChecks(Facts facts, Problems problems) {
                     .onMachines(List.of(member.node()))
                     .ofResource(name);
         }
+        String verification =
+                database.verification().isEmpty() ? "" : "; " + database.verification();
         return new PartSummary(
-                "database", name, down ? "down" : database.phase().toString(), detail.toString());
+                "database",
+                name,
+                down ? "down" : database.phase().toString(),
+                detail + verification);
     }
 
     /** Returns the replicas that are not streaming, and a primary that is handing over. */

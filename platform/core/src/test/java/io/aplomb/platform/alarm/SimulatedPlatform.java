@@ -142,7 +142,8 @@ final class SimulatedPlatform {
                                                 0,
                                                 "",
                                                 ""))
-                        .toList());
+                        .toList(),
+                "");
     }
 
     private VolumeStatus volume() {

@@ -219,7 +219,8 @@ final class RunningSite {
                                 each ->
                                         new DatabaseMember(
                                                 each, MemberState.STREAMING, true, "", 0, "", ""))
-                        .toList());
+                        .toList(),
+                "");
     }
 
     private VolumeStatus status(SharedFiles files) {

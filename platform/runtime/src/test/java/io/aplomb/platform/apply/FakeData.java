@@ -19,6 +19,7 @@ import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.model.Verification;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.sites.model.Takeover;
@@ -129,7 +130,8 @@ final class FakeData {
                 true,
                 List.of(5432),
                 Optional.empty(),
-                members);
+                members,
+                "");
     }
 
     private boolean isUp(String node) {
@@ -326,6 +328,11 @@ final class FakeData {
         public List<String> switchoverWarnings(String name) throws CommandFailure {
             set(name);
             return List.of();
+        }
+
+        @Override
+        public Verification verify(String name) {
+            throw new AssertionError("apply compares no servers");
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.SetSummary;
+import io.aplomb.databases.model.VerificationState;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.databases.node.ServerStatus;
 import io.aplomb.databases.node.SetStore;
@@ -102,7 +103,7 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
                 && candidate.server().sequence() >= sequence;
     }
 
-    /** Returns the member that has the most of the other site's log. */
+    /** Returns the member that has the most of the other site's log, and no known difference. */
     public Optional<Candidate> best() {
         return best(candidates());
     }
@@ -122,10 +123,16 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
                 .toList();
     }
 
-    private static Optional<Candidate> best(List<Candidate> candidates) {
+    private Optional<Candidate> best(List<Candidate> candidates) {
+        ReplicaSet set = store.set();
+        VerificationState verified = store.verifications().state();
         return candidates.stream()
                 .max(
                         Comparator.comparingLong((Candidate each) -> each.member().status().epoch())
+                                .thenComparing(
+                                        each ->
+                                                verified.problem(each.member().node(), set)
+                                                        .isEmpty())
                                 .thenComparingLong(each -> each.server().sequence())
                                 .thenComparingInt(each -> each.member().tags().priority()));
     }

@@ -9,6 +9,7 @@ import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.databases.verify.ContentRequest;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.time.Loop;
@@ -66,6 +67,7 @@ public final class SiteMember {
     private final LeaseClock leaseClock; // guarded by itself
     private final TextCopies texts = new TextCopies();
     private final ForeignConnection toPeer;
+    private final ForeignConnection forVerification;
     private final ForeignConnection toArbitrator;
     private final Loop exchange;
     private final Loop arbitration;
@@ -102,6 +104,7 @@ public final class SiteMember {
         this.stepSinceMs = startedAtMs;
         this.copies = new Timed<>(List.of(), startedAtMs, clock);
         this.toPeer = new ForeignConnection(environment, node.self());
+        this.forVerification = new ForeignConnection(environment, node.self());
         this.toArbitrator = new ForeignConnection(environment, node.self());
         this.exchange = environment.loop("site-exchange", this::exchange, this::pauseMs);
         this.arbitration = environment.loop("site-arbitration", this::arbitrate, () -> PAUSE_MS);
@@ -145,6 +148,7 @@ public final class SiteMember {
     void stop() throws IOException {
         loops.forEach(Loop::stop);
         toPeer.close();
+        forVerification.close();
         toArbitrator.close();
     }
 
@@ -340,6 +344,13 @@ public final class SiteMember {
     public <Q, R> R callPeer(Operation<Q, R> operation, Q request) throws IOException {
         try (ForeignConnection connection = new ForeignConnection(environment, node.self())) {
             return connection.call(peerMachines(store.pairing()), operation, request);
+        }
+    }
+
+    /** Passes a request of a verification on to the other site, through a lasting connection. */
+    ContentRequest.Reply readAtPeer(ContentRequest request) throws IOException {
+        synchronized (forVerification) {
+            return forVerification.call(peerMachines(store.pairing()), Sites.READ, request);
         }
     }
 

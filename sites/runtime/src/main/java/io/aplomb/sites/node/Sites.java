@@ -13,6 +13,8 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.admin.SwitchoverCheck;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.verify.ContentRequest;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
@@ -74,6 +76,11 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** The other site's request for the {@link #outages}. */
     public static final Operation<Empty, Warnings> OUTAGES =
             new Operation<>("site-link.outages", Empty.class, Warnings.class);
+
+    /** The standby site's request to read the primary of a shared database, for a verification. */
+    static final Operation<ContentRequest, ContentRequest.Reply> READ =
+            new Operation<>(
+                    "site-link.read-database", ContentRequest.class, ContentRequest.Reply.class);
 
     static final Operation<SiteReport, SiteReport> EXCHANGE =
             new Operation<>("site-link.exchange", SiteReport.class, SiteReport.class);
@@ -241,6 +248,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     public void addHandlers(Operations operations) {
         operations
                 .on(FINGERPRINT, _ -> environment.fingerprint())
+                .on(MemberClient.READ_AT_OTHER_SITE, request -> member().readAtPeer(request))
                 .on(LEASE, epoch -> member().remainingLeaseMs(epoch))
                 .on(CONFIRMED, _ -> new SiteGate(attachment().node(), state).isConfirmedAndLeased())
                 .on(
@@ -296,6 +304,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                 .on(WARNINGS, _ -> switchoverWarnings())
                 .on(OUTAGES, _ -> outages())
                 .on(TEXT, this::text)
+                .on(READ, this::read)
                 .handle(request);
     }
 
@@ -356,6 +365,17 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                 .commit(known -> Requests.handOver(known, lossless, environment.clock().wallMs()))
                 .progress()
                 .attempt();
+    }
+
+    private ContentRequest.Reply read(ContentRequest request) throws IOException {
+        SiteDatabase database =
+                member().items(new SiteStore(attachment().node()).pairing())
+                        .databases()
+                        .get(request.set());
+        if (database == null || !database.isServing()) {
+            throw new IOException("%s has no primary there".formatted(request.set()));
+        }
+        return database.servers().read(database.store().set().primary(), request);
     }
 
     private String text(Item item) throws IOException {

@@ -39,7 +39,8 @@ final class SiteProtocolTest {
                     Sites.CATCH_UP,
                     Sites.TEXT,
                     Sites.WARNINGS,
-                    Sites.OUTAGES);
+                    Sites.OUTAGES,
+                    Sites.READ);
     private static final String IDENTITY = "0a1b2c3d-0000-4000-8000-000000000001";
     private static final String TICKET =
             "{\"epoch\":3,\"revision\":2,\"holder\":\"north\",\"lossless\":true,\"lease\":null}";

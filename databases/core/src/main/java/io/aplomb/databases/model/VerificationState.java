@@ -1,0 +1,192 @@
+package io.aplomb.databases.model;
+
+import io.aplomb.databases.model.Verification.Finding;
+import io.aplomb.databases.model.Verification.Kind;
+import io.aplomb.databases.model.Verification.Server;
+import io.aplomb.databases.model.Verification.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the cluster knows about the equality of a set's servers, and which of them are to be
+ * compared next. Immutable.
+ *
+ * @param identity that of the set's data, to which the results apply
+ * @param last the latest result for each server
+ * @param requests the nodes that are to be compared soon, each with a number that identifies the
+ *     request
+ */
+public record VerificationState(String identity, Verification last, Map<String, Long> requests) {
+    /** The time after which a server is compared again. */
+    private static final Duration INTERVAL = Duration.ofDays(7);
+
+    /** The same, for a server that was not found equal. */
+    private static final Duration RETRY_INTERVAL = Duration.ofDays(1);
+
+    /** Every commit carries the whole state, so it must stay small. */
+    private static final int MAX_FINDINGS = 20;
+
+    /** Copies the map. */
+    public VerificationState {
+        requests = Map.copyOf(requests);
+    }
+
+    /**
+     * Returns what a stored state says about a set as it is now. A difference between two servers
+     * counts against the one that is not the primary.
+     */
+    public static VerificationState of(ReplicaSet set, Optional<VerificationState> stored) {
+        VerificationState known =
+                stored.filter(each -> each.identity.equals(set.identity()))
+                        .orElse(
+                                new VerificationState(
+                                        set.identity(), new Verification(List.of()), Map.of()));
+        Optional<Server> promoted =
+                known.last.find(set.primary()).filter(each -> !each.of(Kind.DIFFERS).isEmpty());
+        List<Server> servers = new ArrayList<>();
+        for (Member member : set.members()) {
+            Server server = known.last.find(member.node()).orElse(unknown(member.node(), set));
+            servers.add(promoted.map(each -> reversed(server, each)).orElse(server));
+        }
+        Map<String, Long> requests = new HashMap<>(known.requests);
+        requests.keySet().removeIf(node -> set.find(node).isEmpty());
+        return new VerificationState(set.identity(), new Verification(servers), requests);
+    }
+
+    private static Server unknown(String node, ReplicaSet set) {
+        return Server.notCompared(node, set.primary(), 0, "it has not been compared yet");
+    }
+
+    /** Moves the differences of a server that has been promoted to its former primary. */
+    private static Server reversed(Server server, Server promoted) {
+        String primary = promoted.node();
+        if (server.node().equals(primary)) {
+            return new Server(primary, primary, promoted.atMs(), 0, 0, 0, server.of(Kind.DAMAGED));
+        }
+        boolean wasEqual =
+                server.node().equals(promoted.primary())
+                        || (server.verdict() == Verdict.EQUAL
+                                && server.primary().equals(promoted.primary()));
+        if (!wasEqual) {
+            return server;
+        }
+        Stream<Finding> differences =
+                promoted.of(Kind.DIFFERS).stream()
+                        .map(each -> new Finding(Kind.DIFFERS, each.table(), "found earlier"));
+        List<Finding> all = Stream.concat(server.of(Kind.DAMAGED).stream(), differences).toList();
+        return new Server(server.node(), primary, promoted.atMs(), 0, 0, 0, all);
+    }
+
+    /** Adds to a new result the known faults in the tables that it has not compared. */
+    public Server withEarlierFaults(Server result) {
+        List<String> open = result.of(Kind.NOT_COMPARED).stream().map(Finding::table).toList();
+        List<Finding> findings = new ArrayList<>(result.findings());
+        last.find(result.node()).stream()
+                .flatMap(each -> each.findings().stream())
+                .filter(
+                        each ->
+                                each.isFault()
+                                        && (open.contains("") || open.contains(each.table())))
+                .forEach(findings::add);
+        return result.with(findings);
+    }
+
+    /**
+     * Returns a copy with a new result for a server. A request remains if it was made during the
+     * comparison, or if the comparison was cut short for the first time.
+     *
+     * @param before the state at the beginning of the comparison
+     */
+    public VerificationState with(Server result, VerificationState before) {
+        List<Finding> kept = result.findings().stream().limit(MAX_FINDINGS).toList();
+        boolean postponed =
+                isCutShort(result)
+                        && last.find(result.node())
+                                .filter(each -> each.atMs() > 0 && isCutShort(each))
+                                .isEmpty();
+        Map<String, Long> left = new HashMap<>(requests);
+        if (!postponed
+                && Objects.equals(left.get(result.node()), before.requests.get(result.node()))) {
+            left.remove(result.node());
+        }
+        return new VerificationState(identity, replaced(result.with(kept)), left);
+    }
+
+    private static boolean isCutShort(Server result) {
+        return result.of(Kind.NOT_COMPARED).stream().anyMatch(each -> each.table().isEmpty());
+    }
+
+    private Verification replaced(Server server) {
+        return new Verification(
+                last.servers().stream()
+                        .map(each -> each.node().equals(server.node()) ? server : each)
+                        .toList());
+    }
+
+    /** Returns a copy in which some nodes are to be compared soon. */
+    public VerificationState withRequests(List<String> nodes, long nowMs) {
+        Map<String, Long> all = new HashMap<>(requests);
+        nodes.forEach(node -> all.merge(node, nowMs, (known, _) -> known + 1));
+        return new VerificationState(identity, last, all);
+    }
+
+    /**
+     * Returns a copy without the result for a server whose data has been replaced. One that had a
+     * fault is to be compared soon.
+     */
+    public VerificationState withClone(String node, ReplicaSet set, long nowMs) {
+        boolean faulty =
+                last.find(node).filter(each -> each.verdict() == Verdict.DIFFERENT).isPresent();
+        return new VerificationState(identity, replaced(unknown(node, set)), requests)
+                .withRequests(faulty ? List.of(node) : List.of(), nowMs);
+    }
+
+    /**
+     * Returns the serving primary and the attached replicas that are to be compared now. A new set
+     * is first compared when it is a week old.
+     */
+    public List<String> due(ReplicaSet set, long nowMs) {
+        long createdMs = set.history().isEmpty() ? nowMs : set.history().getFirst().atMs();
+        List<String> nodes = new ArrayList<>();
+        for (Server server : last.servers()) {
+            boolean retried = server.atMs() > 0 && server.verdict() != Verdict.EQUAL;
+            long ageMs = nowMs - (server.atMs() > 0 ? server.atMs() : createdMs);
+            boolean available =
+                    server.node().equals(set.primary()) || set.member(server.node()).isAttached();
+            if (available
+                    && (requests.containsKey(server.node())
+                            || ageMs >= (retried ? RETRY_INTERVAL : INTERVAL).toMillis())) {
+                nodes.add(server.node());
+            }
+        }
+        return nodes;
+    }
+
+    /** Returns the problem of a node whose data is known to be wrong, or an empty text. */
+    public String problem(String node, ReplicaSet set) {
+        Optional<Server> found = last.find(node).filter(it -> it.verdict() == Verdict.DIFFERENT);
+        if (found.isEmpty()) {
+            return "";
+        }
+        Server server = found.get();
+        String fault =
+                server.of(Kind.DIFFERS).isEmpty()
+                        ? "its data is damaged in " + server.names(Kind.DAMAGED)
+                        : "its data differs from that of %s in %s"
+                                .formatted(server.primary(), server.names(Kind.DIFFERS));
+        return node.equals(set.primary())
+                ? "%s; see: aplomb db verify %s".formatted(fault, set.name())
+                : "%s; to replace it: aplomb db clone %s %s".formatted(fault, set.name(), node);
+    }
+
+    /** Returns one line for a status. */
+    public String summary() {
+        return last.summary() + (requests.isEmpty() ? "" : "; a verification is due");
+    }
+}

@@ -1,0 +1,142 @@
+package io.aplomb.databases.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.databases.model.Verification.Finding;
+import io.aplomb.databases.model.Verification.Kind;
+import io.aplomb.databases.model.Verification.Server;
+import io.aplomb.databases.model.Verification.Verdict;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the cluster concludes from the results of verifications, and when it repeats them. */
+final class VerificationStateTest {
+    private static final long DAY_MS = Duration.ofDays(1).toMillis();
+    private static final Finding DIFFERENCE = new Finding(Kind.DIFFERS, "app.t", "a row differs");
+
+    private final ReplicaSet set =
+            ReplicaSet.create(
+                            new Settings("main", Engine.MARIADB, Map.of()),
+                            "a",
+                            Stream.of("a", "b", "c").map(VerificationStateTest::streaming).toList())
+                    .withIdentity("data")
+                    .withEvent(0, HistoryEntry.Kind.CREATED, "a", "");
+    private final VerificationState fresh = VerificationState.of(set, Optional.empty());
+    private final VerificationState equal = with(with(with(fresh, "a"), "b"), "c");
+    private final VerificationState differing = with(equal, "b", DIFFERENCE);
+
+    private static Member streaming(String node) {
+        Member.Status status = new Member.Status(Member.State.STREAMING, 1, 1, "");
+        return new Member(node, Member.Tags.DEFAULT, status, Member.Request.NONE);
+    }
+
+    private static Server result(String node, Finding... findings) {
+        return new Server(node, "a", DAY_MS, 3, 1 << 20, 0, List.of(findings));
+    }
+
+    private static VerificationState with(VerificationState state, String node, Finding... found) {
+        return state.with(state.withEarlierFaults(result(node, found)), state);
+    }
+
+    private static Finding notCompared(String table) {
+        return new Finding(Kind.NOT_COMPARED, table, "reason");
+    }
+
+    @Test
+    void verdict_withAnythingNotCompared_isNotEqual() {
+        assertThat(equal.last().verdict()).isEqualTo(Verdict.EQUAL);
+        assertThat(fresh.last().verdict()).isEqualTo(Verdict.INCOMPLETE);
+        assertThat(with(equal, "c", notCompared("app.u")).last().verdict())
+                .isEqualTo(Verdict.INCOMPLETE);
+        assertThat(new Verification(List.of(result("a"))).verdict()).isEqualTo(Verdict.INCOMPLETE);
+        assertThat(fresh.summary()).isEqualTo("not verified yet");
+        assertThat(with(fresh, "b", DIFFERENCE).summary())
+                .endsWith("b differs from a, c was not compared");
+    }
+
+    @Test
+    void difference_lastsUntilItsTableIsComparedOrTheDataIsReplaced() {
+        String problem =
+                "its data differs from that of a in app.t; to replace it: aplomb db clone main b";
+        assertThat(differing.problem("b", set)).isEqualTo(problem);
+        assertThat(differing.problem("c", set)).isEmpty();
+        assertThat(with(differing, "b", notCompared("")).problem("b", set)).isEqualTo(problem);
+        assertThat(with(differing, "b", notCompared("app.t")).problem("b", set)).isEqualTo(problem);
+        assertThat(with(differing, "b", notCompared("app.u")).problem("b", set)).isEmpty();
+
+        VerificationState cloned = differing.withClone("b", set, DAY_MS);
+        assertThat(cloned.problem("b", set)).isEmpty();
+        assertThat(cloned.last().verdict()).isEqualTo(Verdict.INCOMPLETE);
+        assertThat(cloned.due(set, DAY_MS)).containsExactly("b");
+    }
+
+    @Test
+    void difference_afterThePromotionOfItsServer_countsAgainstTheOthers() {
+        ReplicaSet promoted = set.withNextEpoch("b");
+        VerificationState state = VerificationState.of(promoted, Optional.of(differing));
+
+        assertThat(state.problem("b", promoted)).isEmpty();
+        assertThat(state.problem("a", promoted)).contains("differs from that of b in app.t");
+        assertThat(state.problem("c", promoted)).contains("differs from that of b in app.t");
+    }
+
+    @Test
+    void results_ofOtherData_areIgnored() {
+        ReplicaSet other = set.withIdentity("restored");
+
+        assertThat(VerificationState.of(other, Optional.of(differing)).problem("b", other))
+                .isEmpty();
+    }
+
+    @Test
+    void due_weekly_andDailyUnlessEqual() {
+        assertThat(fresh.due(set, 7 * DAY_MS - 1)).isEmpty();
+        assertThat(fresh.due(set, 7 * DAY_MS)).containsExactly("a", "b", "c");
+        assertThat(equal.due(set, 8 * DAY_MS - 1)).isEmpty();
+        assertThat(differing.due(set, 2 * DAY_MS)).containsExactly("b");
+        assertThat(equal.due(set.withMember("c", it -> it.with(Member.State.OFFLINE)), 8 * DAY_MS))
+                .containsExactly("a", "b");
+    }
+
+    @Test
+    void request_endsWithAComparisonThatBeganAfterIt() {
+        VerificationState requested = equal.withRequests(List.of("b"), 5);
+        VerificationState again = requested.withRequests(List.of("b"), 5);
+        VerificationState interrupted = with(requested, "b", notCompared(""));
+
+        assertThat(requested.due(set, DAY_MS)).containsExactly("b");
+        assertThat(with(requested, "b").due(set, DAY_MS)).isEmpty();
+        assertThat(again.with(result("b"), requested).due(set, DAY_MS)).containsExactly("b");
+        assertThat(interrupted.due(set, DAY_MS)).containsExactly("b");
+        assertThat(with(interrupted, "b", notCompared("")).due(set, DAY_MS)).isEmpty();
+    }
+
+    @Test
+    void findings_beyondTheLimit_keepTheFaults() {
+        Stream<Finding> many = IntStream.range(0, 100).mapToObj(i -> notCompared("app.u" + i));
+        Finding[] all = Stream.concat(many, Stream.of(DIFFERENCE)).toArray(Finding[]::new);
+
+        assertThat(with(equal, "b", all).last().find("b").orElseThrow().findings())
+                .hasSize(20)
+                .startsWith(DIFFERENCE);
+    }
+
+    @Test
+    void codec_hasTheRecordedFormat() {
+        Server server =
+                new Server("b", "a", 3, 4, 5, 6, List.of(new Finding(Kind.DIFFERS, "t", "d")));
+        VerificationState state =
+                new VerificationState("i", new Verification(List.of(server)), Map.of("b", 7L));
+
+        assertThat(HexFormat.of().formatHex(VerificationCodec.encode(state).toByteArray()))
+                .isEqualTo(
+                        "0a016912180a016212016118032004280530063a0808011201741a01641a050a01621007");
+        assertThat(VerificationCodec.decode(VerificationCodec.encode(state))).isEqualTo(state);
+    }
+}

@@ -1,0 +1,74 @@
+package io.aplomb.databases.node;
+
+import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.Environment;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A member's part in the verifications: it reports data that is known to be wrong, and commits the
+ * events that call for a new comparison. Confined to the {@link Worker}.
+ */
+final class MemberVerification {
+    private final SetStore store;
+    private final Environment environment;
+    private boolean cloned;
+
+    MemberVerification(SetStore store, Environment environment) {
+        this.store = store;
+        this.environment = environment;
+    }
+
+    /** Adds a known fault to an observation. A replica that has one must not be promoted. */
+    Observation withFault(Observation observed) {
+        String fault =
+                cloned
+                        ? ""
+                        : store.verifications().state().problem(environment.node(), store.set());
+        if (fault.isEmpty()) {
+            return observed;
+        }
+        return switch (observed) {
+            case Observation.Replica it ->
+                    new Observation.Replica(
+                            it.received(),
+                            it.streaming(),
+                            it.lagMs(),
+                            joined(it.problem(), fault),
+                            true);
+            case Observation.Primary it ->
+                    new Observation.Primary(
+                            it.position(), it.quorum(), it.attached(), joined(it.problem(), fault));
+            case Observation.Stopped _, Observation.Unavailable _ -> observed;
+        };
+    }
+
+    private static String joined(String problem, String fault) {
+        return problem.isEmpty() ? fault : problem + "; " + fault;
+    }
+
+    /** Notes that the server's data has been replaced by a copy of the primary's. */
+    void cloned() {
+        cloned = true;
+    }
+
+    /** Commits a clone or an unclean stop. That of a primary concerns every server. */
+    void commitEvents(ReplicaSet set) throws IOException, InterruptedException {
+        String self = environment.node();
+        long nowMs = System.currentTimeMillis();
+        if (cloned) {
+            store.verifications().update(state -> state.withClone(self, set, nowMs));
+            cloned = false;
+        }
+        if (environment.processes().hasRestartedUncleanly()) {
+            List<String> nodes =
+                    set.primary().equals(self)
+                            ? set.members().stream().map(Member::node).toList()
+                            : List.of(self);
+            store.verifications().update(state -> state.withRequests(nodes, nowMs));
+            environment.processes().forgetUncleanRestart();
+        }
+    }
+}
