@@ -46,8 +46,17 @@ public sealed interface Change {
     /** No process of the former primary's server is left. */
     record Restartable(long epoch) implements Change {}
 
-    /** A replica is detached, and stays so until the next epoch. */
-    record Frozen(String node, long epoch, Position position) implements Change {}
+    /**
+     * A replica is detached, and stays so until the next epoch.
+     *
+     * @param obstacle what would prevent or hold up its promotion; empty if nothing would
+     */
+    record Frozen(String node, long epoch, Position position, String obstacle) implements Change {
+        /** Creates the report of a replica that can be promoted at once. */
+        public Frozen(String node, long epoch, Position position) {
+            this(node, epoch, position, "");
+        }
+    }
 
     /** A Galera server is synced in the primary component, and can become the writer. */
     record Synced(String node, long epoch) implements Change {}

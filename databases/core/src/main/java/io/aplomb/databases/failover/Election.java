@@ -24,6 +24,10 @@ import java.util.stream.Stream;
  * all {@link Voters} are frozen, because the former primary can then acknowledge nothing more, or
  * when the former primary has handed over. The former primary itself is always safe, and is
  * restarted if no replica is.
+ *
+ * <p>The election decides by the facts of {@link ReplicaSet#isProtected}. It passes over a replica
+ * that {@linkplain Member#canBePromoted cannot be promoted now}, such as one that may have lost
+ * rows or has much of its log to apply, until that replica reports otherwise.
  */
 final class Election implements Candidates {
     /** Time after which a node that is online but has not reported no longer delays a restart. */
@@ -88,6 +92,7 @@ final class Election implements Candidates {
                 .flatMap(
                         required ->
                                 candidates()
+                                        .filter(Member::canBePromoted)
                                         .filter(this::isInCurrentHistory)
                                         .filter(each -> position(each).includes(required)));
     }
@@ -118,6 +123,8 @@ final class Election implements Candidates {
             reasons.add(
                     "Waiting for %s, which may have the only other copy of an acknowledged write."
                             .formatted(String.join(" and ", unreportedVoters())));
+        } else if (!hindered().isEmpty()) {
+            reasons.add("%s cannot be promoted now.".formatted(String.join(" and ", hindered())));
         } else {
             reasons.add("No promotable replica that is online has every acknowledged write.");
         }
@@ -125,7 +132,29 @@ final class Election implements Candidates {
                 isAvailable(set.primary())
                         ? "The server on %s will be started again.".formatted(set.primary())
                         : "Service resumes without loss when %s returns.".formatted(set.primary()));
+        if (hasFailedTwiceToRestart()) {
+            reasons.add(
+                    "Its start has failed twice in the same way. Correct the cause that its log names, or restore a backup.");
+        }
         return reasons;
+    }
+
+    private List<String> hindered() {
+        return candidates().filter(member -> !member.canBePromoted()).map(Member::node).toList();
+    }
+
+    private boolean hasFailedTwiceToRestart() {
+        List<String> failures =
+                set.history().reversed().stream()
+                        .takeWhile(event -> event.kind() != Kind.SERVING)
+                        .filter(
+                                event ->
+                                        event.kind() == Kind.PRIMARY_LOST
+                                                && event.node().equals(set.primary()))
+                        .map(HistoryEntry::text)
+                        .toList();
+        // The oldest entry is the failure that has ended the service.
+        return failures.size() > 2 && failures.get(0).equals(failures.get(1));
     }
 
     private boolean hasHandedOver() {
@@ -161,7 +190,9 @@ final class Election implements Candidates {
         List<String> missing = unreportedVoters();
         return set.voters().allowFailover()
                 && !missing.isEmpty()
-                && missing.stream().allMatch(this::isAvailable);
+                && missing.stream().allMatch(this::isAvailable)
+                && missing.stream()
+                        .noneMatch(node -> set.member(node).status().preventsPromotion());
     }
 
     private Stream<Member> candidates() {

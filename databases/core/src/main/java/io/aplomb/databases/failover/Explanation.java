@@ -1,6 +1,7 @@
 package io.aplomb.databases.failover;
 
 import io.aplomb.databases.model.HistoryEntry;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
@@ -194,6 +195,10 @@ public final class Explanation {
                                         "The log of %s goes on to %s.".formatted(other, at.text()));
                             }
                         });
+        Member.Status status = set.member(node).status();
+        if (status.preventsPromotion()) {
+            lines.add("%s: %s".formatted(node, status.problem()));
+        }
         lines.add("A node that has these writes saves them when it rejoins.");
         return lines;
     }

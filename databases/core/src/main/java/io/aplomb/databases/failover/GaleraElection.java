@@ -26,8 +26,15 @@ import java.util.stream.Stream;
  * one is bootstrapped from the highest position.
  */
 final class GaleraElection implements Candidates {
-    /** Time for which a server with a higher priority is awaited. */
+    /** Time for which a server of a higher rank is awaited. */
     private static final long PRIORITY_WAIT_MS = 1_000;
+
+    /** The order among synced servers. One that lags must apply its queue before it serves. */
+    private static final Comparator<Member> RANK =
+            Comparator.comparing(
+                            (Member member) ->
+                                    member.canBePromoted() && member.state() != State.LAGGING)
+                    .thenComparingInt(member -> member.tags().priority());
 
     private final ReplicaSet set;
     private final Component component;
@@ -62,8 +69,7 @@ final class GaleraElection implements Candidates {
         Member member = set.member(node);
         boolean outranked =
                 ageMs < PRIORITY_WAIT_MS
-                        && synced().anyMatch(
-                                        each -> each.tags().priority() > member.tags().priority());
+                        && synced().anyMatch(each -> RANK.compare(each, member) > 0);
         if (!isEligible(set, member)
                 || isFrozen(node)
                 || node.equals(set.primary())

@@ -116,6 +116,15 @@ final class GaleraPlanner implements Planner {
         }
     }
 
+    @Override
+    public void repairFailed(String reason, long nowMs) {
+        if (standby != null) {
+            standby.repairFailed(reason, nowMs);
+        } else {
+            retries.repairFailed(reason, nowMs);
+        }
+    }
+
     private void begin(ReplicaSet set, long nowMs) {
         epoch = set.epoch();
         electing = set.phase() instanceof Phase.Electing;
@@ -304,9 +313,8 @@ final class GaleraPlanner implements Planner {
 
     /** Returns the step, unless the last one has failed and the retry is not due. */
     private Step attempt(ReplicaSet set, Step step, long nowMs) {
-        return retries.isDue(nowMs)
-                ? step
-                : report(set, State.JOINING, retries.failure()).orElse(WAIT);
+        Optional<String> obstacle = retries.obstacle(set, self, nowMs);
+        return obstacle.isEmpty() ? step : report(set, State.JOINING, obstacle.get()).orElse(WAIT);
     }
 
     private Optional<Step> report(ReplicaSet set, State state, String problem) {

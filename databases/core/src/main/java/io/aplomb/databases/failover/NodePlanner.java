@@ -32,6 +32,9 @@ final class NodePlanner implements Planner {
      */
     private static final long DEFERRAL_MS = 1_000;
 
+    /** Time after which a frozen replica that could not be promoted is examined again. */
+    private static final long FREEZE_INTERVAL_MS = 500;
+
     private static final Step WAIT = new Step.Wait();
 
     private final String self;
@@ -43,6 +46,7 @@ final class NodePlanner implements Planner {
     private boolean promoted;
     private Step.@Nullable Follow following;
     private long attachedAtMs;
+    private long frozenAtMs;
     private long availableAtMs;
     private Member.Request request = Member.Request.NONE;
 
@@ -107,6 +111,8 @@ final class NodePlanner implements Planner {
     public void succeeded(Step step, long nowMs) {
         if (step instanceof Step.Promote) {
             promoted = true;
+        } else if (step instanceof Step.Freeze) {
+            frozenAtMs = nowMs;
         } else if (step instanceof Step.Follow follow) {
             following =
                     new Step.Follow(
@@ -132,6 +138,12 @@ final class NodePlanner implements Planner {
                 retries.failed(reason, nowMs);
             }
         }
+    }
+
+    @Override
+    public void repairFailed(String reason, long nowMs) {
+        following = null;
+        retries.repairFailed(reason, nowMs);
     }
 
     @Override
@@ -184,9 +196,14 @@ final class NodePlanner implements Planner {
                 election.frozen().containsKey(set.primary())
                         && !election.preferred().equals(self)
                         && isEarly(nowMs);
-        return election.frozen().containsKey(self) || !counts || deferred
-                ? WAIT
-                : attempt(set, new Step.Freeze(epoch), nowMs);
+        Member member = set.member(self);
+        // A replica that could not be promoted reports again, because the obstacle may pass.
+        boolean reported =
+                election.frozen().containsKey(self)
+                        && (member.canBePromoted()
+                                || !member.tags().promotable()
+                                || nowMs - frozenAtMs < FREEZE_INTERVAL_MS);
+        return reported || !counts || deferred ? WAIT : attempt(set, new Step.Freeze(epoch), nowMs);
     }
 
     private boolean isEarly(long nowMs) {
@@ -296,10 +313,8 @@ final class NodePlanner implements Planner {
 
     /** Returns the step, unless the last one has failed and the retry is not due. */
     private Step attempt(ReplicaSet set, Step step, long nowMs) {
-        if (retries.isDue(nowMs)) {
-            return step;
-        }
-        return report(set, State.JOINING, retries.failure()).orElse(WAIT);
+        Optional<String> obstacle = retries.obstacle(set, self, nowMs);
+        return obstacle.isEmpty() ? step : report(set, State.JOINING, obstacle.get()).orElse(WAIT);
     }
 
     private Optional<Step> report(ReplicaSet set, State state, String problem) {

@@ -31,6 +31,13 @@ public sealed interface Planner permits NodePlanner, GaleraPlanner {
     void failed(Step step, String reason, long nowMs);
 
     /**
+     * Records that a {@link Step.Follow} has failed after it had begun to rewind or clone the
+     * server. After two such failures with the same reason, the planner waits for an
+     * administrator's request or for the next epoch.
+     */
+    void repairFailed(String reason, long nowMs);
+
+    /**
      * Has a replica attached again, as after a start of the daemon, because its login has changed.
      */
     default void attachAgain() {}

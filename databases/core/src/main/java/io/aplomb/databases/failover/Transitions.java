@@ -11,6 +11,8 @@ import io.aplomb.databases.model.Voters;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The state machine of a replica set. Pure.
@@ -49,7 +51,7 @@ public final class Transitions {
         long nowMs = facts.nowMs();
         return switch (change) {
             case Change.Advance _, Change.Synced _, Change.View _ -> set;
-            case Change.Started it -> set.withMember(it.node(), each -> started(each, it));
+            case Change.Started it -> set.withMember(it.node(), each -> started(set, each, it));
             case Change.Left it -> set.withMember(it.node(), each -> each.with(State.OFFLINE));
             case Change.Initialized it -> initialized(set, it, nowMs);
             case Change.Report it -> it.epoch() == set.epoch() ? reported(set, it, nowMs) : set;
@@ -58,10 +60,7 @@ public final class Transitions {
             case Change.PrimaryFailed it ->
                     it.epoch() == set.epoch() ? primaryLost(set, it.reason(), nowMs) : set;
             case Change.Restartable it -> it.epoch() == set.epoch() ? restartable(set) : set;
-            case Change.Frozen it ->
-                    it.epoch() == set.epoch() && set.phase() instanceof Phase.Electing electing
-                            ? set.with(electing.withFrozen(it.node(), it.position()))
-                            : set;
+            case Change.Frozen it -> it.epoch() == set.epoch() ? frozen(set, it) : set;
             case Change.SetVoters it -> it.epoch() == set.epoch() ? voters(set, it, nowMs) : set;
             case Change.Opened it -> it.epoch() == set.epoch() ? opened(set, nowMs) : set;
             case Change.HandedOver it -> it.epoch() == set.epoch() ? handedOver(set, it) : set;
@@ -82,11 +81,38 @@ public final class Transitions {
         };
     }
 
-    private static Member started(Member member, Change.Started it) {
+    private static Member started(ReplicaSet set, Member member, Change.Started it) {
         Member.Status known = member.status();
-        return known.session() == it.session() && known.state() != State.OFFLINE
-                ? member
-                : member.with(new Member.Status(State.JOINING, it.session(), known.epoch(), ""));
+        if (known.session() == it.session() && known.state() != State.OFFLINE) {
+            return member;
+        }
+        // Its machine may have lost its power since, and with it rows that are not crash-safe.
+        boolean outdated =
+                !set.isGalera() && !it.node().equals(set.primary()) && set.isFrozen(it.node());
+        String problem = outdated ? "it has been offline since it reported its position" : "";
+        return member.with(
+                new Member.Status(State.JOINING, it.session(), known.epoch(), problem, outdated));
+    }
+
+    /**
+     * Returns the set with a replica's position. The report also replaces what the status says
+     * about the replica's promotion, because the election decides by the status.
+     */
+    private static ReplicaSet frozen(ReplicaSet set, Change.Frozen it) {
+        if (!(set.phase() instanceof Phase.Electing electing)) {
+            return set;
+        }
+        ReplicaSet changed = set.with(electing.withFrozen(it.node(), it.position()));
+        Member member = set.member(it.node());
+        boolean hindered = !it.obstacle().isEmpty();
+        if (member.state() == State.OFFLINE || (!hindered && member.canBePromoted())) {
+            return changed;
+        }
+        Member.Status known = member.status();
+        Member.Status status =
+                new Member.Status(
+                        State.JOINING, known.session(), known.epoch(), it.obstacle(), hindered);
+        return changed.withMember(it.node(), each -> each.with(status));
     }
 
     private static Member completed(Member member, Change.Completed it) {
@@ -121,9 +147,29 @@ public final class Transitions {
         return switch (set.phase()) {
             case Phase.Initializing _, Phase.Electing _, Phase.Suspended _, Phase.Standby _ -> set;
             case Phase.Promoting _, Phase.Serving _, Phase.SwitchingOver _ ->
-                    set.with(new Phase.Electing(Phase.Cause.FAILURE, reason, "", Map.of(), false))
+                    withoutStaleVoters(set)
+                            .with(
+                                    new Phase.Electing(
+                                            Phase.Cause.FAILURE, reason, "", Map.of(), false))
                             .withEvent(nowMs, Kind.PRIMARY_LOST, set.primary(), reason);
         };
+    }
+
+    /**
+     * Returns the set of an asynchronous engine without the voters that have reported a failure. No
+     * client's write waits for a voter there, so such a replica may lack any number of writes.
+     */
+    private static ReplicaSet withoutStaleVoters(ReplicaSet set) {
+        if (!set.settings().engine().isAsynchronous()) {
+            return set;
+        }
+        Voters voters = set.voters();
+        Set<String> kept = new TreeSet<>(voters.nodes());
+        kept.removeIf(
+                node ->
+                        set.member(node).state() != State.OFFLINE
+                                && !set.member(node).canBePromoted());
+        return set.with(new Voters(kept, voters.synchronous() && !kept.isEmpty(), voters.floor()));
     }
 
     private static ReplicaSet restartable(ReplicaSet set) {

@@ -95,7 +95,9 @@ public record ReplicaSet(
             // An election needs a report from every voter, and any of them may have the longest
             // log.
             return voters.allowFailover()
-                    && voters.nodes().stream().map(this::member).allMatch(Member::canBePromoted);
+                    && voters.nodes().stream()
+                            .allMatch(node -> member(node).canBePromoted() || isFrozen(node))
+                    && voters.nodes().stream().anyMatch(node -> member(node).canBePromoted());
         }
         return component.view().stream()
                                 .filter(node -> find(node).filter(Member::isDown).isEmpty())
@@ -107,6 +109,11 @@ public record ReplicaSet(
                                         isVoter(each.node())
                                                 && each.canBePromoted()
                                                 && each.state() != Member.State.JOINING);
+    }
+
+    /** Returns whether a node has reported its position in the current election. */
+    public boolean isFrozen(String node) {
+        return phase instanceof Phase.Electing it && it.frozen().containsKey(node);
     }
 
     /** Returns whether a node is a replica that commits may wait for. */
@@ -244,14 +251,50 @@ public record ReplicaSet(
     public ReplicaSet withNextEpoch(String winner) {
         Phase next = new Phase.Promoting();
         return new ReplicaSet(
-                settings, identity, epoch + 1, winner, next, voters, component, members, history);
+                settings,
+                identity,
+                epoch + 1,
+                winner,
+                next,
+                voters,
+                component,
+                membersAfter(winner),
+                history);
     }
 
     /** Returns a copy in another epoch, with its primary and phase, and without voters. */
     public ReplicaSet withEpoch(long next, String node, Phase first) {
         Voters none = new Voters(Set.of(), false, Position.START);
         return new ReplicaSet(
-                settings, identity, next, node, first, none, component, members, history);
+                settings,
+                identity,
+                next,
+                node,
+                first,
+                none,
+                component,
+                membersAfter(node),
+                history);
+    }
+
+    /**
+     * Returns the members without the problem of a primary that another node replaces. In a
+     * replica's status, it would mean that the replica fails to attach.
+     */
+    private List<Member> membersAfter(String successor) {
+        if (successor.equals(primary)) {
+            return members;
+        }
+        return withMember(
+                        primary,
+                        each ->
+                                each.with(
+                                        new Member.Status(
+                                                each.state(),
+                                                each.status().session(),
+                                                each.status().epoch(),
+                                                "")))
+                .members();
     }
 
     /** Returns a copy with one more event. */

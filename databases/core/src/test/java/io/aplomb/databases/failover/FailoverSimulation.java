@@ -44,7 +44,9 @@ final class FailoverSimulation {
         /** An administrator's failover is forced, although no loss was accepted. */
         FORCE_WITHOUT_CONSENT,
         /** A switchover from the other site does not wait until a member has the whole log. */
-        ACTIVATE_WITHOUT_DRAINING
+        ACTIVATE_WITHOUT_DRAINING,
+        /** A replica reports its position, but not that it may have lost rows. */
+        FREEZE_WITHOUT_OBSTACLE
     }
 
     private final boolean administered;
@@ -157,7 +159,7 @@ final class FailoverSimulation {
     }
 
     private void injectFault(SimulatedNode node) {
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(14)) {
             case 0, 1 -> node.kill();
             case 2 -> node.isolated = true;
             case 3 -> node.unreplicated = true;
@@ -166,6 +168,12 @@ final class FailoverSimulation {
             case 6 -> request(new Change.Switchover("", 0, true));
             case 7 -> request(new Change.Request(node.name, Member.Request.RESTART));
             case 8 -> nodes.forEach(this::repair);
+            case 9 -> {
+                node.suspect = true;
+                loseLease(node);
+                node.kill();
+            }
+            case 10 -> node.backlogUntilMs = nowMs + random.nextInt(20_000);
             default -> repair(node);
         }
     }
@@ -300,8 +308,13 @@ final class FailoverSimulation {
         }
         if (!node.writable) {
             SimulatedNode source = node.upstream;
+            String obstacle = node.obstacle(nowMs);
             return new Observation.Replica(
-                    node.position(), source != null && node.streamsFrom(source), 0, "");
+                    node.position(),
+                    source != null && node.streamsFrom(source),
+                    0,
+                    obstacle,
+                    !obstacle.isEmpty());
         }
         Set<String> attached = new HashSet<>();
         for (SimulatedNode each : nodes) {
@@ -328,6 +341,9 @@ final class FailoverSimulation {
         return switch (step) {
             case Step.Follow it ->
                     node(it.primary()).writable
+                            && !(node.suspect
+                                    && it.voter()
+                                    && !set().settings().blocksWithoutReplica())
                             && node.reaches(node(it.primary()))
                             && it.epoch()
                                     == (node(it.primary()) == remote.primary
@@ -355,12 +371,15 @@ final class FailoverSimulation {
                     node.kill();
                 }
                 node.running = true;
-                result = new Change.Frozen(node.name, epoch, node.position());
+                String obstacle =
+                        planted == PlantedFault.FREEZE_WITHOUT_OBSTACLE ? "" : node.obstacle(nowMs);
+                result = new Change.Frozen(node.name, epoch, node.position(), obstacle);
             }
             case Step.Promote it -> {
                 node.upstream = null;
                 node.quorum = it.quorum();
                 node.promotedEpoch = it.epoch();
+                node.suspect = false;
                 node.running = true;
                 node.writable = true;
             }
@@ -369,7 +388,10 @@ final class FailoverSimulation {
                 node.kill();
                 result = new Change.HandedOver(it.epoch(), node.position());
             }
-            case Step.Follow it -> follow(node, node(it.primary()));
+            case Step.Follow it -> {
+                node.suspect &= it.voter(); // any other is cloned
+                follow(node, node(it.primary()));
+            }
         }
         return Optional.ofNullable(result);
     }
@@ -417,6 +439,9 @@ final class FailoverSimulation {
                 break;
             }
             events.add(event.kind());
+            if (event.kind() == HistoryEntry.Kind.FAILOVER && node(next.primary()).suspect) {
+                fail("rows may have been lost that the primary of %s lacks", next);
+            }
             if (event.kind() == HistoryEntry.Kind.FORCED_FAILOVER
                     && planted != PlantedFault.FORCE_WITHOUT_CONSENT) {
                 acceptLoss(node(next.primary()));

@@ -51,6 +51,7 @@ class FailoverSimulationTest {
                     case FREEZE_WITHOUT_DETACHING -> 8;
                     case FORCE_WITHOUT_CONSENT -> 0;
                     case ACTIVATE_WITHOUT_DRAINING -> 1;
+                    case FREEZE_WITHOUT_OBSTACLE -> 0;
                     case NONE -> throw new IllegalArgumentException("no fault is planted");
                 };
         Seeds.assertFinds(

@@ -320,6 +320,38 @@ class PlannerTest {
         assertThat(planner.next(set, STOPPED, false, 2)).isEqualTo(follow);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "GALERA"})
+    void repair_thatFailsTwiceInTheSameWay_stopsUntilItIsRequestedAgain(Engine engine) {
+        use(engine, new Phase.Serving());
+        setState("b", State.JOINING);
+        setRequest("b", Request.CLONE);
+        setVoters();
+        Planner planner = Planner.of(engine, "b");
+        long nowMs = 0;
+        for (String reason : List.of("no route", "error at byte 17", "error at byte 512")) {
+            assertThat(planner.next(set, STOPPED, false, nowMs)).isInstanceOf(Step.Follow.class);
+            planner.repairFailed(reason, nowMs);
+            nowMs += 3_600_000;
+        }
+        String problem =
+                ((Change.Report) ((Step.Commit) planner.next(set, STOPPED, false, nowMs)).change())
+                        .problem();
+        assertThat(problem).contains("error at byte 512", "aplomb db rejoin db b");
+        set = set.withMember("b", it -> it.with(new Member.Status(State.JOINING, 1, 1, problem)));
+        assertThat(planner.next(set, STOPPED, false, nowMs)).isEqualTo(WAIT);
+        set = set.withMember("b", it -> it.with(new Member.Status(State.JOINING, 1, 1, "")));
+        assertThat(planner.next(set, STOPPED, false, nowMs)).isInstanceOf(Step.Follow.class);
+    }
+
+    @Test
+    void election_frozenReplica_reportsAgainOnlyWhileItCannotBePromoted() {
+        set = set.with(ELECTING.withFrozen("b", Position.START));
+        assertThat(steps("b", DETACHED)).containsOnly(WAIT);
+        preventPromotion("b");
+        assertThat(steps("b", DETACHED)).containsOnly(FREEZE);
+    }
+
     @Test
     void voters_thatHaveLetCommitsWait_areAddedAgainOnlyAfterTenSeconds() {
         Planner planner = Planner.of(Engine.POSTGRESQL, "a");

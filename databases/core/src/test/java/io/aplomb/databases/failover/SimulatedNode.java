@@ -29,6 +29,12 @@ final class SimulatedNode {
     /** Whether the server reaches no other server, while the daemon reaches the store. */
     boolean unreplicated;
 
+    /** Whether the server has stopped uncleanly, and may have lost rows that its log has. */
+    boolean suspect;
+
+    /** The time until which the replica has log to apply. */
+    long backlogUntilMs;
+
     NodePlanner planner;
 
     /** The number of committed states that the node has applied. */
@@ -81,6 +87,14 @@ final class SimulatedNode {
         return log.isEmpty()
                 || (log.size() <= other.log.size()
                         && other.log.get(log.size() - 1).equals(log.getLast()));
+    }
+
+    /** Returns what would prevent or hold up its promotion, or an empty text. */
+    String obstacle(long nowMs) {
+        if (suspect) {
+            return "it may have lost rows";
+        }
+        return nowMs < backlogUntilMs ? "it is far behind" : "";
     }
 
     Position position() {

@@ -205,6 +205,91 @@ class TransitionsTest {
     }
 
     @Test
+    void election_passesOverAVoterThatCannotBePromoted_untilItReportsOtherwise() throws Exception {
+        lose("a");
+        apply(new Change.Frozen("b", 1, at(8), "it is far behind"));
+        freeze("c", 7);
+        ageMs = 3_600_000;
+        apply(new Change.Advance());
+        assertThat(set.epoch()).isEqualTo(1);
+        assertThat(Explanation.of(set, false, 0))
+                .contains("b cannot be promoted now.", "b: it is far behind");
+        freeze("b", 8);
+        assertThat(set.primary()).isEqualTo("b");
+    }
+
+    @Test
+    void election_onlyVoterHasABacklog_restartsThePrimaryWithoutWaitingForIt() throws Exception {
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        apply(new Change.Report("b", 1, State.LAGGING, "it is far behind", true));
+        assertThat(set.isProtected()).isFalse();
+        apply(new Change.PrimaryFailed(1, "it has exited"));
+        apply(new Change.Restartable(1));
+        assertThat(set.epoch()).isEqualTo(2);
+        assertThat(set.primary()).isEqualTo("a");
+    }
+
+    @Test
+    void election_voterThatMayHaveLostRows_isPromotedOnlyByForce() throws Exception {
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        lose("a");
+        apply(new Change.Frozen("b", 1, at(8), "it may have lost rows"));
+        apply(new Change.Failover(1, "b", false));
+        assertThat(set.isProtected()).isFalse();
+        assertThat(Explanation.loss(set, (Phase.Electing) set.phase(), "b"))
+                .contains("b: it may have lost rows");
+        apply(new Change.Failover(1, "b", true));
+        assertThat(set.primary()).isEqualTo("b");
+    }
+
+    @Test
+    void election_voterThatHasRebootedSinceItsReport_mustReportAgain() throws Exception {
+        lose("a");
+        freeze("b", 8);
+        sessions.put("b", 2L);
+        apply(new Change.Started("b", 2));
+        freeze("c", 7);
+        assertThat(set.epoch()).isEqualTo(1);
+        freeze("b", 8);
+        assertThat(set.primary()).isEqualTo("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VALKEY, a", "MARIADB, b"})
+    void election_voterThatWasDetached_winsOnlyIfWritesWaitedForIt(Engine engine, String primary)
+            throws Exception {
+        set = set.with(new Settings("db", engine, Map.of()));
+        apply(new Change.SetVoters(1, Set.of("b"), true));
+        apply(new Change.Report("b", 1, State.JOINING, "it cannot connect"));
+        lose("a");
+        freeze("b", 8);
+        assertThat(set.primary()).isEqualTo(primary);
+    }
+
+    @Test
+    void restart_thatHasFailedTwiceInTheSameWay_isExplained() throws Exception {
+        apply(new Change.SetVoters(1, Set.of(), false));
+        ageMs = Election.HOLD_OFF_MS;
+        for (String reason :
+                List.of("it has exited", "its start has failed", "its start has failed")) {
+            assertThat(Explanation.of(set, false, 0)).noneMatch(line -> line.contains("twice"));
+            apply(new Change.Restartable(set.epoch()));
+            apply(new Change.PrimaryFailed(set.epoch(), reason));
+        }
+        assertThat(Explanation.of(set, false, 0)).anyMatch(line -> line.contains("failed twice"));
+    }
+
+    @Test
+    void switchover_ofAPrimaryWithAProblem_leavesAVoterThatCanBePromoted() throws Exception {
+        apply(new Change.Report("a", 1, State.JOINING, "a failover empties the unlogged tables"));
+        apply(new Change.Switchover("b", 0, false));
+        apply(new Change.HandedOver(1, at(9)));
+        freeze("b", 9);
+        assertThat(set.primary()).isEqualTo("b");
+        assertThat(set.isProtected()).isTrue();
+    }
+
+    @Test
     void election_equalLogs_choosesTheHighestPriority() throws Exception {
         apply(new Change.SetTags("c", new Member.Tags(true, true, true, 1)));
         lose("a");

@@ -269,6 +269,12 @@ public record SetStatus(
                     case GROUP, ASYNCHRONOUS -> "another server can take over";
                 };
         String safety = protectedByReplica ? protection : "NO AUTOMATIC FAILOVER";
+        if (protectedByReplica
+                && members.stream()
+                        .anyMatch(
+                                each -> each.node().equals(primary) && !each.problem().isEmpty())) {
+            safety += ", but see the notes";
+        }
         if (phase == DatabasePhase.STANDBY || phase == DatabasePhase.SUSPENDED) {
             safety = "this site does not hold the ticket";
         }

@@ -21,6 +21,7 @@ final class Clients {
     private static final Pattern TRANSACTION_AGE =
             Pattern.compile(".*?, ACTIVE \\D*(\\d{1,9}) sec");
     private static final int UNKNOWN_THREAD = 1094;
+    private static final int LOCK_WAIT_TIMEOUT = 1205;
 
     /**
      * MySQL's InnoDB status omits transactions that have only read. The timer counts picoseconds.
@@ -126,6 +127,39 @@ final class Clients {
     static boolean useShare(Session session, double share) throws IOException {
         return Long.parseLong(session.status("Threads_connected"))
                 >= share * Long.parseLong(session.text("@@max_connections"));
+    }
+
+    /**
+     * Returns whether a session holds or awaits the global read lock for longer than the daemon's
+     * lock_wait_timeout. The statements that change accounts ignore that timeout. Nothing is
+     * written.
+     */
+    static boolean holdGlobalLock(Session session) throws IOException {
+        try {
+            session.executeUnlogged("UPDATE aplomb.heartbeat SET beats = beats WHERE id = 0");
+            return false;
+        } catch (IOException failed) {
+            if (Session.errorNumber(failed) != LOCK_WAIT_TIMEOUT) {
+                throw failed;
+            }
+            return true;
+        }
+    }
+
+    /** Cancels the statements that are waiting for the global read lock, or for a backup's lock. */
+    static void cancelGlobalLockRequests(Session session) throws IOException {
+        for (String id :
+                session.column(
+                        "SELECT id FROM information_schema.processlist WHERE state LIKE 'Waiting for%' AND (info LIKE 'FLUSH %' OR info LIKE 'BACKUP %')")) {
+            session.execute("KILL QUERY " + id);
+        }
+    }
+
+    /** Returns whether a replica's applier is waiting for a lock on a table or on the server. */
+    static boolean blockApplier(Session session) throws IOException {
+        return session.holds(
+                "SELECT COUNT(*) > 0 FROM information_schema.processlist WHERE user = '%s' AND state LIKE 'Waiting for %%lock'"
+                        .formatted(REPLICATION_USER));
     }
 
     /** Closes a session's connection, and rolls back its transaction. */

@@ -25,7 +25,15 @@ record DataDirectory(Account account, Path path) {
         /** The GTIDs with which the binary log must begin, after a clone or an adoption. */
         INITIAL_GTIDS,
         /** The GTIDs that the server had when it became a replica. */
-        VERIFIED_GTIDS;
+        VERIFIED_GTIDS,
+        /**
+         * The server may have lost rows although its position is right. A clone has no such file.
+         */
+        SUSPECT,
+        /**
+         * The system tables were repaired, and may have lost rows. Such a server is also suspect.
+         */
+        REPAIRED;
 
         private String file() {
             return "aplomb-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -53,8 +61,13 @@ record DataDirectory(Account account, Path path) {
         }
         return entries().stream()
                 .filter(Files::isDirectory)
-                .map(each -> String.valueOf(each.getFileName()))
-                .anyMatch(name -> !name.startsWith("#") && !SYSTEM_DIRECTORIES.contains(name));
+                .anyMatch(each -> !isSystemDirectory(each));
+    }
+
+    /** Returns whether a subdirectory is not the database of an application. */
+    static boolean isSystemDirectory(Path directory) {
+        String name = String.valueOf(directory.getFileName());
+        return name.startsWith("#") || SYSTEM_DIRECTORIES.contains(name);
     }
 
     boolean has(Marker marker) {

@@ -45,7 +45,10 @@ final class Follower {
 
     /** See {@link DatabaseServer#follow}. */
     void run() throws IOException, InterruptedException {
-        if (instance.isMember()) {
+        boolean repaired = instance.isMember() && data.has(Marker.REPAIRED);
+        if (repaired) {
+            instance.kill(); // it may have lost the daemon's account
+        } else if (instance.isMember()) {
             replica.killIfWritable();
         } else if (step.request() == Member.Request.ADOPT && data.isInitialized()) {
             adopt();
@@ -55,11 +58,14 @@ final class Follower {
             instance.requireMember();
         }
         Rebuild rebuild = new Rebuild(instance);
-        if (clones || !rejoin()) {
+        if (clones || repaired || !rejoin()) {
             if (!clones) {
                 rebuild.requireRoom();
             }
             try (Session primary = awaitPrimary()) {
+                if (repaired) {
+                    saveDivergence(Optional.empty(), primary);
+                }
                 rebuild.replaceData(upstream, primary);
             }
             if (!rejoin()) {
@@ -122,6 +128,9 @@ final class Follower {
             if (saveDivergence(Optional.of(session), primary)) {
                 return false;
             }
+            if (needsGoodCopy()) {
+                return false;
+            }
             boolean applied = replica.detach(session, false);
             if (saveDivergence(Optional.of(session), primary) || !applied) {
                 return false;
@@ -136,6 +145,21 @@ final class Follower {
                     "SET GLOBAL sync_relay_log = " + (step.voter() ? 1 : EVENTS_PER_SYNC));
             return attach(session, primary);
         }
+    }
+
+    /**
+     * Returns whether the server is to be cloned because it may have lost rows. A clone locks the
+     * tables that are not crash-safe, which it cannot while a write to them waits for this replica.
+     * If writes block without a replica, a voter therefore attaches, and reports its problem.
+     */
+    private boolean needsGoodCopy() throws IOException {
+        if (!data.has(Marker.SUSPECT)) {
+            return false;
+        }
+        if (step.voter() && !instance.environment().settings().blocksWithoutReplica()) {
+            throw new IOException(UnsafeTables.PROBLEM + ", which begins once it no longer votes");
+        }
+        return !step.voter();
     }
 
     /**

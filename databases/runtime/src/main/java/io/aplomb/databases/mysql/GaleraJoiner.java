@@ -65,6 +65,12 @@ final class GaleraJoiner {
                 CopyProgress.watch(
                         "cloning", installation.data().resolve(".sst"), 0, this::showTransfer)) {
             awaitSynced();
+        } catch (IOException failed) {
+            if (process.isHalfTransferred()) {
+                environment
+                        .rebuilding(); // the failure is that of a full transfer, and counts as such
+            }
+            throw failed;
         }
         if (Primary.isWritable(instance.session())) {
             new Primary(instance).endWrites(instance.session());

@@ -208,6 +208,7 @@ final class GaleraProcess {
         List<String> command = command();
         account.write(log, "");
         instance.createSocketDirectory();
+        new SelfRepair(instance).removeBlankCoordinatorLog();
         command.addAll(List.of("--wsrep-recover", "--skip-networking", "--log-error=" + log));
         try {
             account.run(command, Map.of(), "", Instance.LONG_LIMIT);

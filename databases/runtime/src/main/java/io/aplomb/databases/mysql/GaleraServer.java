@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -234,6 +235,23 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public Contents contents() {
         return ordinary.contents();
+    }
+
+    @Override
+    public void restoreAccess() throws IOException {
+        if (isStandby()) {
+            ordinary.restoreAccess();
+        }
+    }
+
+    @Override
+    public List<String> uncovered() throws IOException {
+        return ordinary.uncovered();
+    }
+
+    @Override
+    public List<String> sessionWarnings() throws IOException {
+        return ordinary.sessionWarnings();
     }
 
     @Override

@@ -55,6 +55,9 @@ final class Instance {
     private final DataDirectory data;
     private @Nullable Session session;
 
+    /** Whether a repair was tried since the last start. Another would displace its saved files. */
+    private boolean repaired;
+
     Instance(Environment environment, Installation installation) {
         this.environment = environment;
         this.installation = installation;
@@ -214,10 +217,25 @@ final class Instance {
         command.addAll(tlsOptions(data.path()));
         command.addAll(additionalOptions);
         if (isMember()) {
+            new UnsafeTables(this).noteUncleanStop();
             dialect.starting();
         }
         launch(command);
-        await(this::session);
+        try {
+            await(this::session);
+        } catch (IOException failed) {
+            if (repaired || !isMember()) {
+                throw failed;
+            }
+            repaired = true;
+            if (!new SelfRepair(this).repairAria()) {
+                repaired = false;
+                throw failed;
+            }
+            launch(command);
+            await(this::session);
+        }
+        repaired = false;
     }
 
     /** Starts the server with a complete command line, and returns at once. */
@@ -225,6 +243,7 @@ final class Instance {
         disconnect();
         disableService();
         createSocketDirectory();
+        new SelfRepair(this).removeBlankCoordinatorLog();
         environment.processes().start(installation.account(), command);
     }
 
@@ -271,6 +290,8 @@ final class Instance {
                         "--event-scheduler=OFF",
                         "--binlog-format=ROW",
                         "--innodb-flush-log-at-trx-commit=1",
+                        // MyISAM syncs its files before a statement is acknowledged.
+                        "--flush",
                         // An acknowledged transaction may be in the relay log only.
                         "--sync-relay-log=1",
                         "--relay-log-recovery=OFF",

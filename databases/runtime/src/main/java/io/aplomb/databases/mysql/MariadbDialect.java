@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -21,13 +20,6 @@ import java.util.stream.Stream;
 /** MariaDB 10.11 and later. Thread-safe. */
 record MariadbDialect(Installation installation, DataDirectory data) implements Dialect {
     private static final int MAX_OUTPUT_BYTES = 1 << 16;
-
-    private static final String NONTRANSACTIONAL_TABLES =
-            """
-            SELECT CONCAT(table_schema, '.', table_name) FROM information_schema.tables
-            WHERE engine <> 'InnoDB'
-            AND table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') LIMIT 5
-            """;
 
     @Override
     public String spell(String text) {
@@ -384,34 +376,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
             throw new IOException(
                     "sql_select_limit would cut the clone short; on the primary, run: SET GLOBAL sql_select_limit = DEFAULT");
         }
-        String consistency =
-                primary.column(NONTRANSACTIONAL_TABLES).isEmpty()
-                        ? "--single-transaction"
-                        : "--lock-all-tables";
-        String script =
-                """
-                set -o pipefail
-                "$1" --no-defaults --ssl --skip-ssl-verify-server-cert --protocol=tcp --host="$2" --port="$3" --user="$4" "$5" \
-                --all-databases --routines --events --hex-blob --master-data --gtid --max-allowed-packet=1G \
-                | MYSQL_PWD= "$6" --no-defaults --socket="$7" --user="$8" --binary-mode --max-allowed-packet=1G
-                """;
-        List<String> command =
-                List.of(
-                        "bash",
-                        "-c",
-                        script,
-                        "bash",
-                        installation.program("mariadb-dump"),
-                        upstream.address(),
-                        Integer.toString(upstream.port()),
-                        Accounts.REPLICATION,
-                        consistency,
-                        installation.program("mariadb"),
-                        scratch.socket().toString(),
-                        installation.account().name());
-        installation
-                .account()
-                .run(command, Map.of("MYSQL_PWD", upstream.password()), "", Instance.LONG_LIMIT);
+        new MariadbDump(installation, upstream, scratch).run(primary);
         try (Session copy = scratch.connect();
                 Session source = upstream.connect()) {
             String position =
@@ -441,11 +406,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                     "%s can write on a replica despite read_only; run REVOKE READ_ONLY ADMIN ON *.* FROM each"
                             .formatted(String.join(", ", writers)));
         }
-        List<String> tables = session.column(NONTRANSACTIONAL_TABLES);
+        List<Tables.Table> tables = Tables.nontransactional(session);
         if (!tables.isEmpty()) {
             warnings.add(
-                    "tables such as %s can lose writes in a crash, and make a clone block writes; convert them to InnoDB"
-                            .formatted(String.join(", ", tables)));
+                    "tables such as %s are not crash-safe, and a clone blocks writes to them; convert them to InnoDB"
+                            .formatted(Tables.names(tables)));
         }
     }
 }

@@ -51,6 +51,9 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
         return List.of(
                 "--plugin-load-add=semisync_source.so",
                 "--plugin-load-add=semisync_replica.so",
+                // As MariaDB does by default, the server repairs a crashed table and keeps a copy.
+                "--myisam-recover-options="
+                        + installation.option("myisam-recover-options").orElse("BACKUP"),
                 "--gtid-mode=ON",
                 "--enforce-gtid-consistency=ON",
                 "--super-read-only=ON");

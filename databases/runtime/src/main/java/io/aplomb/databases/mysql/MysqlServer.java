@@ -250,6 +250,27 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public void restoreAccess() throws IOException {
+        if (instance.isMember()) {
+            new ParameterOptions(instance).restoreDurability(instance.session());
+        }
+    }
+
+    @Override
+    public List<String> uncovered() throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
+            return Tables.uncovered(session, environment.settings().engine());
+        }
+    }
+
+    @Override
+    public List<String> sessionWarnings() throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            return Tables.warnings(session, environment.settings().engine());
+        }
+    }
+
+    @Override
     public boolean lacksData() {
         return instance.data().isGone();
     }
@@ -282,6 +303,7 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public void promote(long epoch, Quorum quorum, Position floor)
             throws IOException, InterruptedException {
+        replica.thaw();
         primary.promote(epoch, quorum, floor);
     }
 
@@ -308,6 +330,7 @@ public final class MysqlServer implements DatabaseServer {
 
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
+        replica.thaw();
         new Follower(instance, upstream).run();
         if (environment.settings().engine().isMariadb()) {
             new SystemTables(instance).upgrade();

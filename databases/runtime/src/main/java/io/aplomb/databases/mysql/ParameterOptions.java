@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The administrator's parameters on the local server. They are options of its command line, which
@@ -27,6 +29,18 @@ record ParameterOptions(Instance instance) {
                             + "|max_(allowed_packet|(user_)?connections|(execution|statement)_time|join_size)"
                             + "|require_secure_transport|sql_(mode|safe_updates|select_limit)|time_zone"
                             + "|(transaction|tx)_(isolation|read_only)");
+
+    /**
+     * The options of {@link Instance#start} on which the promise depends, and which SET can change.
+     */
+    private static final List<String> DURABLE =
+            List.of(
+                    "sync_binlog = 1",
+                    "innodb_flush_log_at_trx_commit = 1",
+                    "binlog_format = 'ROW'",
+                    "flush = 1");
+
+    private static final Logger LOG = LoggerFactory.getLogger(ParameterOptions.class);
 
     private Map<String, String> parameters() {
         return instance.environment().settings().parameters();
@@ -55,6 +69,27 @@ record ParameterOptions(Instance instance) {
                     throw new IOException("'%s' is not the name of a variable".formatted(name));
                 }
                 session.execute("DO @@global." + name);
+            }
+        }
+    }
+
+    /** Sets the variables again that make writes durable, if somebody has changed one. */
+    void restoreDurability(Session session) throws IOException {
+        String unsynced =
+                instance.dialect().spell("@@rpl_semi_sync_replica_enabled")
+                        + " AND @@sync_relay_log <> 1";
+        if (!session.holds(
+                "@@global."
+                        + String.join(" AND @@global.", DURABLE)
+                        + " AND NOT ("
+                        + unsynced
+                        + ")")) {
+            LOG.warn(
+                    "{}: restoring the variables that make writes durable",
+                    instance.environment().settings().name());
+            session.execute("SET GLOBAL " + String.join(", GLOBAL ", DURABLE));
+            if (session.holds(unsynced)) {
+                session.execute("SET GLOBAL sync_relay_log = 1");
             }
         }
     }

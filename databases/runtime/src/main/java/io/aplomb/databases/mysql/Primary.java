@@ -14,9 +14,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The operations that begin and end a server's time as the primary. Not thread-safe. */
 final class Primary implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Primary.class);
+
     /** A session that has been idle for less than this may be in the middle of a request. */
     private static final long REQUEST_PAUSE_MS = 100;
 
@@ -73,11 +77,20 @@ final class Primary implements AutoCloseable {
         }
         applyLog(session, floor);
         instance.data().write(Marker.PRIMARY, Long.toString(epoch));
+        if (instance.data().has(Marker.SUSPECT)) {
+            // No better copy was available, or an administrator has chosen this one.
+            LOG.warn("the new primary has stopped uncleanly with tables that are not crash-safe");
+            instance.data().remove(Marker.REPAIRED);
+            instance.data().remove(Marker.SUSPECT);
+        }
         session.execute(
                 dialect.spell("RESET REPLICA ALL"),
                 dialect.spell("SET GLOBAL rpl_semi_sync_replica_enabled = OFF"));
         dialect.allowAdministrator(session);
         semiSync.require(session, false);
+        if (Clients.holdGlobalLock(session)) {
+            Clients.disconnect(session, Clients.Client::isOrdinary);
+        }
         Heartbeat.beginEpoch(session, epoch);
         ScheduledEvents.enableRecorded(session);
         semiSync.require(session, quorum.required());

@@ -7,11 +7,14 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.RetainedLog;
 import io.aplomb.host.time.Poll;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +29,17 @@ final class Probe implements AutoCloseable {
     private final SemiSync semiSync;
     private final Heartbeat heartbeat;
     private long count;
+
+    /**
+     * The session for the time in which new ones are refused. Commits that wait for a silent
+     * replica soon use up all connections.
+     */
+    private volatile @Nullable Session reserve;
+
+    /** The number of acknowledged commits while one has been waiting, and the time since when. */
+    private String acknowledged = "";
+
+    private long waitingSinceMs;
     private volatile Admission admission = new Admission.Open();
 
     Probe(Instance instance) {
@@ -36,8 +50,11 @@ final class Probe implements AutoCloseable {
 
     /** See {@link DatabaseServer#probe}. */
     Health run(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
-        try (Session session = instance.connect(hangLimit)) {
-            admission = admission.afterLogin(session);
+        try (Session opened = open(hangLimit)) {
+            Session session = opened == null ? reserve : opened;
+            if (session == null) {
+                return withoutSession();
+            }
             Health health =
                     session.holds("@@global.read_only")
                             ? Health.ALIVE
@@ -47,15 +64,43 @@ final class Probe implements AutoCloseable {
             }
             return health;
         } catch (IOException failed) {
-            admission = admission.afterFailure(failed);
-            if (!(admission instanceof Admission.Open) && !heartbeat.isPending()) {
-                // The heartbeat goes on through its open connection, or replicas would seem to lag.
-                heartbeat.begin();
-            }
             return Session.isTimeout(failed) && hasStarted(instance)
                     ? Health.UNRESPONSIVE
                     : Health.ALIVE;
         }
+    }
+
+    /**
+     * Opens a new connection, which tests the server as a client would. Returns null if the server
+     * refuses it, or if it has become the {@link #reserve}.
+     */
+    private @Nullable Session open(Duration hangLimit) throws IOException {
+        Session opened = null;
+        try {
+            opened = instance.connect(hangLimit);
+            admission = admission.afterLogin(opened);
+        } catch (IOException failed) {
+            Optional.ofNullable(opened).ifPresent(Session::close);
+            admission = admission.afterFailure(failed);
+            if (admission instanceof Admission.Open || Session.isTimeout(failed)) {
+                throw failed;
+            }
+            opened = null;
+        }
+        Session known = reserve;
+        if (known != null && known.answers()) {
+            return opened;
+        }
+        reserve = opened;
+        return null;
+    }
+
+    /** The heartbeat goes on through its open connection, or replicas would seem to lag. */
+    private Health withoutSession() {
+        if (!heartbeat.isPending()) {
+            heartbeat.begin();
+        }
+        return Health.ALIVE;
     }
 
     /** Returns whether the server accepts new connections. Any thread may call it. */
@@ -97,9 +142,28 @@ final class Probe implements AutoCloseable {
                 return Health.UNRESPONSIVE;
             }
         }
+        if (heartbeat.await(Duration.ZERO)) {
+            acknowledged = "";
+        } else if (hasStalledCommit(session, replicaLimit)) {
+            return Health.UNACKNOWLEDGED;
+        }
         return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
                 ? Health.DISK_FULL
                 : Health.ALIVE;
+    }
+
+    /**
+     * Returns whether commits have been waiting for a time in which none was acknowledged. The
+     * heartbeat does not show that while a lock keeps it from committing.
+     */
+    private boolean hasStalledCommit(Session session, Duration limit) throws IOException {
+        String before = acknowledged;
+        acknowledged =
+                semiSync.hasWaitingCommit(session) ? semiSync.acknowledgedCommits(session) : "";
+        if (acknowledged.isEmpty() || !acknowledged.equals(before)) {
+            waitingSinceMs = SystemClock.nowMs();
+        }
+        return !acknowledged.isEmpty() && SystemClock.nowMs() - waitingSinceMs >= limit.toMillis();
     }
 
     /**
@@ -145,5 +209,6 @@ final class Probe implements AutoCloseable {
     @Override
     public void close() {
         heartbeat.close();
+        Optional.ofNullable(reserve).ifPresent(Session::close);
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The replacement of the data directory by a clone, which is made beside it. Not thread-safe. */
 final class Rebuild {
@@ -92,8 +93,11 @@ final class Rebuild {
      */
     void replaceData(Upstream upstream, Session primary) throws IOException, InterruptedException {
         environment.rebuilding();
-        if (!instance.isMember()) {
-            instance.shutDown(); // a service manager would restart it after SIGKILL
+        // After SIGKILL, a service manager would restart a foreign server, and a member could not
+        // return
+        // to its tables if the clone fails.
+        if (!instance.isMember() || new UnsafeTables(instance).areAtRisk()) {
+            instance.shutDown();
         }
         instance.kill();
         Path work = installation.sibling("aplomb-clone");
@@ -200,7 +204,16 @@ final class Rebuild {
                                         installation.data()));
     }
 
+    /** Removes the data that a clone has set aside, apart from its {@link UnsafeTables}. */
     void removeReplacedData() throws IOException, InterruptedException {
+        Optional<Path> kept =
+                new UnsafeTables(instance).keep(installation.sibling("aplomb-replaced"));
+        // For Galera, that report would mean that the data has been set aside after a bootstrap.
+        if (kept.isPresent() && !environment.set().isGalera()) {
+            environment.diverged(
+                    "its tables that are not crash-safe were replaced by a clone, and were saved in "
+                            + kept.get());
+        }
         remove(installation.sibling("aplomb-replaced"));
     }
 

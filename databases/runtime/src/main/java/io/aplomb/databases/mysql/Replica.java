@@ -2,15 +2,21 @@ package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Option;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
+import io.aplomb.databases.server.Backlog;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
+import io.aplomb.databases.server.Environment;
 import io.aplomb.host.time.Poll;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a read-only server, and the ways to stop its replication without losing what it has
@@ -28,10 +34,23 @@ final class Replica {
      */
     private static final Duration READER_LIMIT = Duration.ofSeconds(1);
 
+    /**
+     * The time for which an election waits for the applier. A restart of the former primary is
+     * likely to be faster than a replica that needs longer.
+     */
+    private static final Duration APPLY_LIMIT = Duration.ofSeconds(3);
+
     private final Instance instance;
     private final Dialect dialect;
     private long lastSequence = -1;
     private long lastReceivedNs;
+    private final Backlog backlog = new Backlog();
+
+    /** The cause of the present backlog, once it is known. */
+    private String backlogCause = "";
+
+    /** The position that {@link #freeze} has returned, until the role changes. */
+    private @Nullable Position frozenAt;
 
     Replica(Instance instance) {
         this.instance = instance;
@@ -43,6 +62,10 @@ final class Replica {
         Position received = dated(session, dialect.received(session));
         boolean errant = hasErrantTransactions(session);
         String obstacle = errant ? ERRANT : obstacle(status, admission);
+        String behind = backlogProblem(session, status, received);
+        if (obstacle.isEmpty()) {
+            obstacle = behind;
+        }
         String problem =
                 Stream.of(
                                 obstacle,
@@ -62,6 +85,14 @@ final class Replica {
 
     /** Returns what would prevent or hold up a promotion, or an empty text. */
     private String obstacle(ReplicaStatus status, Admission admission) {
+        if (instance.data().has(Marker.SUSPECT)) {
+            ReplicaSet set = instance.environment().set();
+            return set.phase() instanceof Phase.Serving
+                    ? "%s: aplomb db clone %s %s"
+                            .formatted(
+                                    UnsafeTables.PROBLEM, set.name(), instance.environment().node())
+                    : UnsafeTables.PROBLEM;
+        }
         if (!instance.environment().isPromotable()) {
             return "";
         }
@@ -73,6 +104,46 @@ final class Replica {
                     + " would hold up its promotion; reset it, or set promote=never";
         }
         return admission instanceof Admission.Denied ? admission.problem() : "";
+    }
+
+    /** Returns the problem of a replica that has much of its log to apply, or an empty text. */
+    private String backlogProblem(Session session, ReplicaStatus status, Position received)
+            throws IOException {
+        Environment environment = instance.environment();
+        Position applied = dialect.applied(session);
+        boolean behind =
+                backlog.isLong(
+                                environment.set(),
+                                received.sequence(),
+                                applied.sequence(),
+                                SystemClock.nowMs())
+                        && status.isApplying();
+        if (!environment.isPromotable()
+                || !(behind || (frozenAt != null && !applied.includes(frozenAt)))) {
+            backlogCause = "";
+            return "";
+        }
+        if (backlogCause.isEmpty()) {
+            backlogCause = findBacklogCause(session);
+        }
+        return Backlog.PROBLEM + backlogCause;
+    }
+
+    private static String findBacklogCause(Session session) throws IOException {
+        if (Clients.blockApplier(session)) {
+            return "; a client's lock on this replica blocks the applier";
+        }
+        try {
+            List<Tables.Table> tables = Tables.inUseWithoutKey(session);
+            return tables.isEmpty() ? "" : "; add a primary key to " + Tables.names(tables);
+        } catch (IOException lockedOrDropped) {
+            return "";
+        }
+    }
+
+    /** Forgets the last {@link #freeze}, before the server follows a primary or becomes one. */
+    void thaw() {
+        frozenAt = null;
     }
 
     /**
@@ -119,9 +190,16 @@ final class Replica {
         if (dialect.hasFilter(session)) {
             throw new IOException(FILTERED);
         }
-        Position received = dialect.applyRelayLog(session);
-        if (status.hasApplierFailed() && !awaitApplied(session, received, false)) {
-            throw new IOException(status.problem());
+        // A second call must not make the applier begin a long transaction again.
+        Position known = frozenAt;
+        Position received =
+                known != null && status.isApplying() && known.includes(dialect.received(session))
+                        ? known
+                        : dialect.applyRelayLog(session);
+        frozenAt = received;
+        if (!awaitApplied(session, received, true, APPLY_LIMIT)
+                && dialect.status(session).hasApplierFailed()) {
+            throw new IOException(dialect.status(session).problem());
         }
         return dated(session, received);
     }
@@ -144,7 +222,7 @@ final class Replica {
      */
     boolean detach(Session session, boolean urgent) throws IOException, InterruptedException {
         stopReceiver(session);
-        if (!awaitApplied(session, dialect.applyRelayLog(session), urgent)) {
+        if (!awaitApplied(session, dialect.applyRelayLog(session), urgent, Instance.LONG_LIMIT)) {
             return false;
         }
         if (dialect.status(session).isConfigured()) {
@@ -167,9 +245,9 @@ final class Replica {
         }
     }
 
-    private boolean awaitApplied(Session session, Position target, boolean urgent)
+    private boolean awaitApplied(Session session, Position target, boolean urgent, Duration limit)
             throws IOException, InterruptedException {
-        Poll poll = new Poll(Instance.LONG_LIMIT);
+        Poll poll = new Poll(limit);
         long last = -1;
         Duration progressedAt = Duration.ZERO;
         while (true) {
@@ -182,13 +260,23 @@ final class Replica {
                 last = applied;
                 progressedAt = poll.elapsed();
             } else if (urgent && poll.elapsed().minus(progressedAt).compareTo(READER_LIMIT) > 0) {
-                Clients.disconnect(session, each -> each.isApplication(instance.installation()));
+                // An administrator's session, such as that of a dump, is closed only if a lock is
+                // the cause.
+                boolean blocked = Clients.blockApplier(session);
+                Clients.disconnect(
+                        session,
+                        each ->
+                                blocked
+                                        ? each.isOrdinary()
+                                        : each.isApplication(instance.installation()));
             }
             instance.environment()
                     .progress(
                             "applying the relay log: %d transactions left"
                                     .formatted(target.sequence() - applied));
-            poll.pauseOrFail("the relay log is not applied");
+            if (!poll.pause()) {
+                return false;
+            }
         }
     }
 }

@@ -26,7 +26,7 @@ final class ScheduledEvents {
 
         @Override
         public String toString() {
-            return quote(schema) + "." + quote(event);
+            return Tables.quote(schema) + "." + Tables.quote(event);
         }
     }
 
@@ -85,7 +85,8 @@ final class ScheduledEvents {
         int at = definer.lastIndexOf('@');
         String host = definer.substring(at + 1);
         String account =
-                quote(definer.substring(0, at)) + (host.isEmpty() ? "" : "@" + quote(host));
+                Tables.quote(definer.substring(0, at))
+                        + (host.isEmpty() ? "" : "@" + Tables.quote(host));
         try {
             session.executeUnlogged(
                     "SET collation_connection = " + Session.literal(event.get("coll")),
@@ -107,9 +108,5 @@ final class ScheduledEvents {
         Set<Name> rest = new HashSet<>(all);
         rest.removeAll(others);
         return rest;
-    }
-
-    private static String quote(String identifier) {
-        return "`" + identifier.replace("`", "``") + "`";
     }
 }

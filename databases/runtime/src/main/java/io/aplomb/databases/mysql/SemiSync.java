@@ -66,8 +66,21 @@ final class SemiSync {
                 enabled);
     }
 
-    /** Changes the quorum of a server that accepts writes. */
+    /**
+     * Changes the quorum of a server that accepts writes. A request for the global read lock queues
+     * behind the commits that wait for a replica, and a change of an account queues behind that
+     * request.
+     */
     void change(Session session, Quorum quorum) throws IOException, InterruptedException {
+        if (!quorum.required()) {
+            require(session, false); // it needs no lock
+        }
+        if (Clients.holdGlobalLock(session)) {
+            if (hasWaitingCommit(session)) {
+                Clients.cancelGlobalLockRequests(session);
+            }
+            throw new IOException("a client's global read lock holds up a change of the voters");
+        }
         admit(session, quorum.nodes());
         if (quorum.required() && !quorum.nodes().isEmpty() && !isEnabled(session)) {
             // Commits need not wait while the first voter reconnects with its account.

@@ -53,6 +53,12 @@ public final class Databases implements AutoCloseable {
     private volatile @Nullable Arbitrators arbitrators;
     private volatile @Nullable VerificationSchedule verifications;
     private volatile Function<String, WritePermission> permissions = _ -> WritePermission.UNKNOWN;
+    private volatile MemberClient peers =
+            new MemberClient(
+                    (_, _) -> {
+                        throw CallFailedException.unavailable(
+                                "the cluster is not running on this node");
+                    });
 
     /** Creates the object for a state directory, without touching it. */
     public Databases(Path state) {
@@ -68,10 +74,12 @@ public final class Databases implements AutoCloseable {
      * Follows a node that has just started, in place of any earlier one.
      *
      * @param site gives the site's permission for a set, by its name
+     * @param peers reaches the members on the other machines
      */
     public void attach(
             ClusterNode started, Function<String, WritePermission> site, MemberClient peers) {
         close();
+        this.peers = peers;
         permissions = site;
         resumedSession.set(0);
         caughtUp = false;
@@ -182,7 +190,7 @@ public final class Databases implements AutoCloseable {
             members.remove(name);
             known.close();
         }
-        LocalMember member = new LocalMember(node(), paths(), name, session(), permissions);
+        LocalMember member = new LocalMember(node(), paths(), name, session(), permissions, peers);
         AtomicFile.write(
                 marker(name),
                 Long.toString(member.session()).getBytes(StandardCharsets.US_ASCII),
@@ -199,7 +207,7 @@ public final class Databases implements AutoCloseable {
             boolean started = Files.deleteIfExists(marker(name));
             member = members.get(name);
             if (member == null && started && hasMember(name)) {
-                member = new LocalMember(node(), paths(), name, session(), permissions);
+                member = new LocalMember(node(), paths(), name, session(), permissions, peers);
             }
         }
         if (member != null) {

@@ -47,7 +47,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It has three loops, so that none waits for another's blocking call. The {@link Worker} acts on
  * the server. The observer commits the consequences of lost nodes and of timeouts. The prober
- * writes the heartbeat, and kills a server that hangs or has lost its data.
+ * writes the heartbeat, and kills a server that hangs or has lost its data. Two more run the {@link
+ * LagMeter} and the {@link CoverageCheck}.
  */
 final class LocalMember {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
@@ -73,6 +74,8 @@ final class LocalMember {
     private final LoadSampler load;
     private final Loop observer;
     private final Loop prober;
+    private final Loop lagMeter;
+    private final Loop coverageCheck;
     private final NodeEnvironment environment;
     private final UpgradeTasks upgradeTasks = new UpgradeTasks();
     private final ContentSessions contents;
@@ -102,7 +105,8 @@ final class LocalMember {
             AgentPaths paths,
             String name,
             long session,
-            Function<String, WritePermission> permissions)
+            Function<String, WritePermission> permissions,
+            MemberClient peers)
             throws IOException, InterruptedException {
         this.node = node;
         this.store = new SetStore(node, name, permissions);
@@ -112,7 +116,26 @@ final class LocalMember {
         this.server = Engines.open(environment);
         this.contents = new ContentSessions(server::contents);
         this.load = new LoadSampler(server::activity, System::nanoTime, Thread::startVirtualThread);
-        this.worker = new Worker(node, store, environment, server, session);
+        LagMeter lag = new LagMeter(node.self(), peers, SystemClock::nowMs);
+        CoverageCheck coverage = new CoverageCheck(server);
+        this.worker =
+                new Worker(
+                        node,
+                        store,
+                        environment,
+                        server,
+                        observed -> coverage.annotated(lag.measured(store.set(), observed)),
+                        session);
+        this.lagMeter =
+                new Loop(
+                        "db-" + name + "-lag",
+                        () -> lag.sample(store.set()),
+                        () -> LagMeter.INTERVAL_MS);
+        this.coverageCheck =
+                new Loop(
+                        "db-" + name + "-coverage",
+                        () -> coverage.run(worker.observation()),
+                        coverage::pauseMs);
         this.observer =
                 new Loop("db-" + name + "-observer", this::observe, () -> OBSERVER_INTERVAL_MS)
                         .onPlatformThread();
@@ -126,6 +149,8 @@ final class LocalMember {
         worker.start();
         observer.start();
         prober.start();
+        lagMeter.start();
+        coverageCheck.start();
         store.set().settings().rolePort().ifPresent(this::openEndpoint);
     }
 
@@ -479,6 +504,8 @@ final class LocalMember {
         contents.close();
         observer.stop();
         prober.stop();
+        lagMeter.stop();
+        coverageCheck.stop();
         if (!worker.stop(JOIN_LIMIT)) {
             LOG.warn("{}: a step is still running", store.set().name());
         }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** The {@link Environment} of a server on a running cluster node. Thread-safe. */
@@ -23,6 +24,7 @@ final class NodeEnvironment implements Environment {
     private final Supplier<ReplicaSet> set;
     private final ServerProcesses processes;
     private final Reports reports;
+    private final AtomicLong rebuilds = new AtomicLong();
     private volatile String progress = "";
 
     /** The receiver of the changes that an engine reports in the middle of a step. */
@@ -108,8 +110,14 @@ final class NodeEnvironment implements Environment {
         return progress;
     }
 
+    /** Returns the number of rewinds and clones that have begun. */
+    long rebuilds() {
+        return rebuilds.get();
+    }
+
     @Override
     public void rebuilding() throws InterruptedException {
+        rebuilds.incrementAndGet();
         reports.commit(new Change.Report(node(), set().epoch(), Member.State.JOINING, ""));
     }
 

@@ -9,6 +9,7 @@ import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.host.time.Loop;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +59,10 @@ final class Worker {
     private final SetStore store;
     private final NodeEnvironment environment;
     private final DatabaseServer server;
+
+    /** Adds what other loops have found to an observation. */
+    private final UnaryOperator<Observation> completion;
+
     private final long session;
     private final Planner planner;
     private final ReplicationLogin login;
@@ -102,7 +108,9 @@ final class Worker {
             SetStore store,
             NodeEnvironment environment,
             DatabaseServer server,
+            UnaryOperator<Observation> completion,
             long session) {
+        this.completion = completion;
         this.node = node;
         this.store = store;
         this.environment = environment;
@@ -204,7 +212,7 @@ final class Worker {
     }
 
     private Observation observe() {
-        Observation observed = verification.withFault(server.observe());
+        Observation observed = verification.withFault(completion.apply(server.observe()));
         return lacksData && !(observed instanceof Observation.Stopped)
                 ? new Observation.Unavailable(DATA_LOST)
                 : observed;
@@ -355,13 +363,19 @@ final class Worker {
         }
         Optional<Change> result;
         long startMs = SystemClock.nowMs();
+        long rebuilds = environment.rebuilds();
         try {
             begin(Term.of(set), step);
             result = execute(step, set);
         } catch (IOException failed) {
             if (end()) {
                 LOG.warn("{}: {} failed: {}", set.name(), step, failed.getMessage());
-                planner.failed(step, String.valueOf(failed.getMessage()), SystemClock.nowMs());
+                String reason = String.valueOf(failed.getMessage());
+                if (environment.rebuilds() != rebuilds) {
+                    planner.repairFailed(reason, SystemClock.nowMs());
+                } else {
+                    planner.failed(step, reason, SystemClock.nowMs());
+                }
             }
             return !(step instanceof Step.Kill);
         } finally {
@@ -387,8 +401,7 @@ final class Worker {
             case Step.CommitWhenReplicated(Change change) ->
                     result = server.awaitReplication(REPLICATION_WAIT) ? change : null;
             case Step.Initialize _ -> result = new Change.Initialized(server.initialize());
-            case Step.Freeze(long epoch) ->
-                    result = new Change.Frozen(node.self(), epoch, server.freeze());
+            case Step.Freeze _ -> result = freeze(set);
             case Step.Promote(long epoch, Quorum quorum) ->
                     server.promote(epoch, quorum, set.voters().floor());
             case Step.SetQuorum(Quorum quorum) -> server.setQuorum(quorum);
@@ -413,6 +426,21 @@ final class Worker {
             case Step.Kill _ -> server.kill();
         }
         return Optional.ofNullable(result);
+    }
+
+    /**
+     * Freezes the server, and observes whether it can be promoted. A Galera server stays stopped.
+     */
+    private Change freeze(ReplicaSet set) throws IOException, InterruptedException {
+        Position position = server.freeze();
+        if (set.isGalera()) {
+            return new Change.Frozen(node.self(), set.epoch(), position);
+        }
+        if (!(observe() instanceof Observation.Replica replica)) {
+            throw new IOException("the server does not answer");
+        }
+        String obstacle = replica.preventsPromotion() ? replica.problem() : "";
+        return new Change.Frozen(node.self(), set.epoch(), position, obstacle);
     }
 
     private synchronized void begin(Term term, Step step) throws InterruptedException {

@@ -3,17 +3,31 @@ package io.aplomb.databases.postgresql;
 import io.aplomb.databases.server.Environment;
 import java.io.IOException;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The periodic repair of what the daemon and the replicas need in order to log in to the local
- * server. A configuration tool may replace pg_hba.conf at any time. Not thread-safe.
+ * server, and of the parameters that make commits durable. A configuration tool may replace
+ * pg_hba.conf at any time. Not thread-safe.
  */
 final class Access {
+    private static final Logger LOG = LoggerFactory.getLogger(Access.class);
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private static final String LACKS_PRIVILEGE =
             "NOT pg_is_in_recovery() AND NOT has_database_privilege('%s', 'postgres', 'CONNECT')"
                     .formatted(Session.REPLICATION);
+
+    /**
+     * The daemon's session has its own synchronous_commit, so the last line in the files counts.
+     */
+    private static final String IS_NOT_DURABLE =
+            """
+            current_setting('fsync') = 'off'
+            OR coalesce((SELECT setting !~* '^(on|true|yes|1|remote_apply)$' FROM pg_file_settings
+                         WHERE lower(name) = 'synchronous_commit' ORDER BY seqno DESC LIMIT 1), false)
+            """;
 
     private final Environment environment;
     private long checkedNs = System.nanoTime() - INTERVAL.toNanos();
@@ -41,6 +55,10 @@ final class Access {
             instance.reload(); // somebody may have corrected the files without a reload
         }
         wasRefused = refused;
+        if (instance.session().holds(IS_NOT_DURABLE)) {
+            LOG.warn("{}: restoring fsync and synchronous_commit", environment.settings().name());
+            instance.install(false);
+        }
         if (instance.session().holds(LACKS_PRIVILEGE)) {
             instance.session()
                     .execute("GRANT CONNECT ON DATABASE postgres TO " + Session.REPLICATION);

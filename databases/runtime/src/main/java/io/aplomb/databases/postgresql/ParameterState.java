@@ -46,6 +46,21 @@ record ParameterState(Environment environment, Instance instance) {
               AND name !~ '_(command|directory|file|filename|name)$|^transaction_(isolation|read_only)'
             """;
 
+    private static final String ASYNCHRONOUS =
+            """
+            SELECT concat_ws(' in ', 'the role ' || rolname, 'the database ' || datname)
+            FROM pg_db_role_setting LEFT JOIN pg_roles r ON r.oid = setrole
+                 LEFT JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) AS setting
+            WHERE setting ~* '^synchronous_commit=(?!(on|true|yes|1|remote_apply)$)' ORDER BY 1
+            """;
+
+    /** Returns the roles and databases whose own synchronous_commit gives up durability. */
+    List<String> asynchronousSessions() throws IOException {
+        try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
+            return session.rows(ASYNCHRONOUS).stream().map(List::getFirst).toList();
+        }
+    }
+
     /** With -C, the server checks its options, prints one value and exits. */
     void check(Map<String, String> values) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("-C", "port"));

@@ -66,7 +66,7 @@ record PostgresqlHandOverCheck(Instance instance) implements HandOverCheck {
         List<String> tables = new ArrayList<>();
         for (String database : instance.databases()) {
             try {
-                tables.addAll(column(database, UNLOGGED_TABLES));
+                tables.addAll(unloggedTables(database));
             } catch (IOException failed) {
                 losses.add(
                         "unlogged tables will be empty, and the database could not be searched for them: "
@@ -78,6 +78,11 @@ record PostgresqlHandOverCheck(Instance instance) implements HandOverCheck {
             losses.add("these unlogged tables will be empty: " + HandOverCheck.list(tables));
         }
         return losses;
+    }
+
+    /** Returns the unlogged tables of a database that have data. */
+    List<String> unloggedTables(String database) throws IOException {
+        return column(database, UNLOGGED_TABLES);
     }
 
     private List<String> column(String database, String query) throws IOException {

@@ -9,6 +9,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.Activity;
+import io.aplomb.databases.server.Backlog;
 import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DataCopy;
 import io.aplomb.databases.server.DatabaseServer;
@@ -21,6 +22,7 @@ import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.session.SessionSql;
 import io.aplomb.databases.session.StoredCode;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +48,7 @@ public final class PostgresqlServer implements DatabaseServer {
                    (SELECT string_agg(slot_name, ', ' ORDER BY slot_name) FROM pg_replication_slots
                     WHERE slot_type = 'logical'),
                    %s, current_setting('recovery_min_apply_delay') <> '0',
+                   coalesce(pg_last_wal_replay_lsn(), '0/0'),
                    coalesce(greatest((SELECT latest_end_lsn FROM pg_stat_wal_receiver),
                                      pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                             - pg_last_wal_replay_lsn(), 0)
@@ -68,6 +71,7 @@ public final class PostgresqlServer implements DatabaseServer {
     private final Environment environment;
     private final Upgrader upgrader;
     private final Access access;
+    private final Backlog backlog = new Backlog();
 
     // The following four fields are replaced when the set changes its version.
     private volatile Instance instance;
@@ -251,14 +255,22 @@ public final class PostgresqlServer implements DatabaseServer {
                     "recovery_min_apply_delay would hold up its promotion; reset it, or set promote=never",
                     true);
         }
-        // An election resumes a replay that an administrator has paused.
-        return new Observation.Replica(
-                position,
-                streaming,
-                lagMs,
-                paused && problem.isEmpty()
-                        ? "its replay is paused; to resume it: SELECT pg_wal_replay_resume()"
-                        : problem);
+        // The log of a detached standby may end inside a record, which is never replayed.
+        boolean behind =
+                backlog.isLong(
+                                environment.set(),
+                                position.sequence(),
+                                Lsn.parse(row.get(9)).value(),
+                                SystemClock.nowMs())
+                        && streaming
+                        && environment.isPromotable();
+        String shown = problem;
+        if (paused && (behind || problem.isEmpty())) {
+            shown = "its replay is paused; to resume it: SELECT pg_wal_replay_resume()";
+        } else if (behind) {
+            shown = Backlog.PROBLEM;
+        }
+        return new Observation.Replica(position, streaming, lagMs, shown, behind);
     }
 
     @Override
@@ -456,6 +468,27 @@ public final class PostgresqlServer implements DatabaseServer {
             }
         }
         return warnings;
+    }
+
+    @Override
+    public List<String> uncovered() throws IOException {
+        List<String> found = new ArrayList<>();
+        List<String> tables = new ArrayList<>();
+        for (String database : instance.databases()) {
+            tables.addAll(new PostgresqlHandOverCheck(instance).unloggedTables(database));
+        }
+        if (!tables.isEmpty()) {
+            found.add(
+                    "a failover or a crash empties the unlogged tables "
+                            + HandOverCheck.list(tables));
+        }
+        List<String> exempt = new ParameterState(environment, instance).asynchronousSessions();
+        if (!exempt.isEmpty()) {
+            found.add(
+                    "a failover can lose the commits of %s, for which synchronous_commit does not wait for a replica's disk"
+                            .formatted(HandOverCheck.list(exempt)));
+        }
+        return found;
     }
 
     @Override

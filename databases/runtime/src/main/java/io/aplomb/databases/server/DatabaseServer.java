@@ -185,8 +185,9 @@ public interface DatabaseServer extends AutoCloseable {
     default void admitServers() throws IOException, InterruptedException {}
 
     /**
-     * Restores what the daemon and the replicas need in order to log in to the running server. It
-     * is called as often as {@link #observe}, except during a maintenance.
+     * Restores what the daemon and the replicas need in order to log in to the running server, and
+     * the settings that make its writes durable. It is called as often as {@link #observe}, except
+     * during a maintenance.
      */
     default void restoreAccess() throws IOException, InterruptedException {}
 
@@ -203,10 +204,18 @@ public interface DatabaseServer extends AutoCloseable {
     Map<String, String> comparableParameters() throws IOException;
 
     /**
-     * Returns a sentence for each database whose code keeps sessions from moving, or whose
-     * collation has changed. Thread-safe.
+     * Returns a sentence for each finding that needs no alert, such as code that keeps sessions
+     * from moving, a collation that has changed, or a large table without a key. Thread-safe.
      */
     default List<String> sessionWarnings() throws IOException {
+        return List.of();
+    }
+
+    /**
+     * Returns a clause for each kind of table or setting on the primary whose acknowledged writes a
+     * failure can lose. It contains no counters. Thread-safe.
+     */
+    default List<String> uncovered() throws IOException {
         return List.of();
     }
 

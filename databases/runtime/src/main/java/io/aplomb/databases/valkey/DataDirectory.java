@@ -13,7 +13,7 @@ record DataDirectory(Account account, Path path) {
     static final String SNAPSHOT = "dump.rdb";
 
     private static final String LOG = "appendonlydir";
-    private static final String MANIFEST = LOG + "/appendonly.aof.manifest";
+    static final String MANIFEST = LOG + "/appendonly.aof.manifest";
     private static final String IDENTITY = "aplomb.identity";
 
     boolean hasData() {

@@ -69,23 +69,11 @@ record Follower(Instance instance, Step.Follow upstream) {
         try {
             instance.startMember();
         } catch (IOException failed) {
-            if (!instance.isMember() || instance.isRunning() || !hasDamagedLog(earlier)) {
+            if (!instance.isMember() || !instance.hasDamagedLog(earlier)) {
                 throw failed;
             }
             startEmpty();
         }
-    }
-
-    /**
-     * Returns whether the server has exited with the advice to repair its append-only file. Only a
-     * line of this start counts, because a client's script can write any line while the server
-     * runs. The product's own check is no substitute: that of Valkey 9.1 rejects intact files.
-     *
-     * @param earlier the end of the log before the start
-     */
-    private boolean hasDamagedLog(List<String> earlier) {
-        List<String> lines = instance.environment().processes().logTail();
-        return !lines.isEmpty() && !lines.equals(earlier) && lines.getLast().contains("-check-aof");
     }
 
     private void startEmpty() throws IOException, InterruptedException {

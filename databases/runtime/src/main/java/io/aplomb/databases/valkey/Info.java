@@ -17,7 +17,7 @@ record Info(Map<String, String> fields) {
     /** A replica reports once a second, and a pause of 2 s must not detach it. */
     private static final long MAX_SILENCE_S = 4;
 
-    /** The share of {@code maxmemory} above which a server that evicts nothing has a problem. */
+    /** The share of {@code maxmemory} or {@code maxclients} above which a server has a problem. */
     private static final double FULL_SHARE = 0.9;
 
     static Info parse(String text) {
@@ -113,5 +113,15 @@ record Info(Map<String, String> fields) {
             return Optional.of("the data is near maxmemory, at which writes are refused");
         }
         return Optional.empty();
+    }
+
+    /** Returns what needs attention although writes succeed, or an empty text. */
+    String warning() {
+        if (isPrimary() && has("aof_enabled", "0")) {
+            return "appendonly is off, so a restart would lose writes";
+        }
+        return number("connected_clients") > FULL_SHARE * number("maxclients")
+                ? "the connections are near maxclients, at which no client or replica can connect"
+                : "";
     }
 }

@@ -36,6 +36,7 @@ final class Instance {
 
     private final Environment environment;
     private final Installation installation;
+    private final ReservedConnections connections;
 
     /** The commands with which the running server was last configured. */
     private volatile List<List<String>> configured = List.of();
@@ -43,6 +44,7 @@ final class Instance {
     Instance(Environment environment) throws IOException {
         this.environment = environment;
         this.installation = Installation.find(environment);
+        this.connections = new ReservedConnections(socket());
     }
 
     Environment environment() {
@@ -70,7 +72,21 @@ final class Instance {
     }
 
     ValkeyConnection connect(Duration timeout) throws IOException {
-        return ValkeyConnection.open(socket(), ADMINISTRATOR, password(), timeout);
+        return connections.take(password(), timeout);
+    }
+
+    /** Opens a connection for long work, which is none of the reserved ones. */
+    ValkeyConnection connectSeparately() throws IOException {
+        return ValkeyConnection.open(socket(), ADMINISTRATOR, password(), TIMEOUT);
+    }
+
+    /** Keeps connections open for later calls of {@link #connect}, until {@link #disconnect}. */
+    void reserveConnections() throws IOException {
+        connections.fill(password());
+    }
+
+    void disconnect() {
+        connections.release();
     }
 
     /** Connects to the server of another member, as a replica does. */
@@ -113,7 +129,30 @@ final class Instance {
         if (!isMember()) {
             throw new IOException(data().path() + " does not hold the data of the set");
         }
-        start();
+        List<String> earlier = environment.processes().logTail();
+        try {
+            start();
+        } catch (IOException failed) {
+            if (!hasDamagedLog(earlier) || !new LogRepair(this).run()) {
+                throw failed;
+            }
+            start();
+        }
+    }
+
+    /**
+     * Returns whether the server has exited with the advice to repair its append-only file. Only a
+     * line of this start counts, because a client's script can write any line while the server
+     * runs. The product's own check is no substitute: that of Valkey 9.1 rejects intact files.
+     *
+     * @param earlier the end of the log before the start
+     */
+    boolean hasDamagedLog(List<String> earlier) throws IOException {
+        List<String> lines = environment.processes().logTail();
+        return !isRunning()
+                && !lines.isEmpty()
+                && !lines.equals(earlier)
+                && lines.getLast().contains("-check-aof");
     }
 
     /** Starts the server unless it runs, and waits until it has loaded its data. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** A connection to a Valkey or Redis server, in the protocol RESP2. Not thread-safe. */
 public final class ValkeyConnection implements AutoCloseable {
@@ -29,6 +30,12 @@ public final class ValkeyConnection implements AutoCloseable {
     private final InputStream in;
     private int remainingBytes;
     private Charset charset = StandardCharsets.UTF_8;
+
+    /** Whether every command so far has had a reply that was no error. */
+    private boolean reusable = true;
+
+    /** Takes the connection in place of {@link #close}, or returns false. */
+    private Predicate<ValkeyConnection> keeper = _ -> false;
 
     /** The error of a server that has been running one script for several seconds. */
     static final class BusyException extends IOException {
@@ -87,8 +94,12 @@ public final class ValkeyConnection implements AutoCloseable {
      * @throws IOException also if the reply is an error; the connection must then be closed
      */
     public List<String> call(Object... command) throws IOException {
+        boolean before = reusable;
+        reusable = false;
         send(command);
-        return reply();
+        List<String> values = reply();
+        reusable = before;
+        return values;
     }
 
     /** Like {@link #call}, for a reply that is an array. Each of its elements is flattened. */
@@ -121,6 +132,16 @@ public final class ValkeyConnection implements AutoCloseable {
             request.append("\r\n").append(text).append("\r\n");
         }
         socket.getOutputStream().write(request.toString().getBytes(charset));
+    }
+
+    /** Offers the connection to a keeper when it is closed, unless a command has failed. */
+    void offerTo(Predicate<ValkeyConnection> newKeeper) {
+        keeper = newKeeper;
+    }
+
+    /** Sets the longest wait for a reply. */
+    void setTimeout(Duration timeout) throws IOException {
+        socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
     }
 
     /** Returns the default sections of {@code INFO}. */
@@ -188,6 +209,10 @@ public final class ValkeyConnection implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        socket.close();
+        Predicate<ValkeyConnection> once = keeper;
+        keeper = _ -> false;
+        if (!reusable || !once.test(this)) {
+            socket.close();
+        }
     }
 }

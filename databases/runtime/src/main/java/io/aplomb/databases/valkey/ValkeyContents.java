@@ -66,7 +66,7 @@ final class ValkeyContents implements Contents {
     private ValkeyConnection connected() throws IOException {
         ValkeyConnection known = connection;
         if (known == null) {
-            known = instance.connect();
+            known = instance.connectSeparately();
             connection = known;
             known.useBytes();
             if (!known.call("COMMAND", "INFO", "client|no-touch").isEmpty()) {

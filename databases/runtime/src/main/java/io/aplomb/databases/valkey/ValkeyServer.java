@@ -144,9 +144,12 @@ public final class ValkeyServer implements DatabaseServer {
             if (!instance.isRunning()) {
                 return new Observation.Stopped();
             }
+            Observation observed;
             try (ValkeyConnection connection = instance.connect()) {
-                return observe(connection);
+                observed = observe(connection);
             }
+            instance.reserveConnections();
+            return observed;
         } catch (IOException _) {
             return new Observation.Unavailable("the server does not answer");
         }
@@ -160,6 +163,9 @@ public final class ValkeyServer implements DatabaseServer {
         Heartbeat heartbeat = Heartbeat.read(connection);
         Position position = heartbeat.position(info.offset());
         String problem = info.problem().orElse(DiskSpace.of(instance.data().path()).problem());
+        if (problem.isEmpty()) {
+            problem = info.warning();
+        }
         if (info.isPrimary()) {
             return new Observation.Primary(position, quorum, info.replicas().keySet(), problem);
         }
@@ -352,5 +358,7 @@ public final class ValkeyServer implements DatabaseServer {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        instance.disconnect();
+    }
 }

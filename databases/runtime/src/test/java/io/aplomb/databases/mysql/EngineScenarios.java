@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -261,6 +262,106 @@ abstract class EngineScenarios {
         assertThat(observed().quorum()).isEqualTo(quorum(replicas()));
         assertThat(primary().server().awaitReplication(Polling.LIMIT)).isTrue();
         assertThat(primary().server().probe(Polling.LIMIT, Polling.LIMIT)).isEqualTo(Health.ALIVE);
+
+        for (TestNode each : nodes) {
+            try (Session session = each.administrator()) {
+                session.execute(
+                        "SET GLOBAL sync_binlog = 0, GLOBAL innodb_flush_log_at_trx_commit = 2, GLOBAL sync_relay_log = 0");
+                each.server().restoreAccess();
+                assertThat(
+                                session.holds(
+                                        "@@sync_binlog = 1 AND @@innodb_flush_log_at_trx_commit = 1 AND @@flush"))
+                        .isTrue();
+                assertThat(session.holds("@@sync_relay_log = 1")).isEqualTo(each != primary());
+                session.execute("SET GLOBAL sync_relay_log = 1");
+            }
+        }
+    }
+
+    /** The lock queues behind the commit, and the heartbeat and DROP USER queue behind the lock. */
+    @Test
+    void aSilentReplicaIsNoticedAndGivenUp_underAGlobalLockAndAtMaxConnections() throws Exception {
+        DatabaseServer server = primary().server();
+        assertThat(server.probe(Polling.LIMIT, Polling.LIMIT)).isEqualTo(Health.ALIVE);
+        for (TestNode each : replicas()) {
+            each.server().freeze();
+        }
+        CompletableFuture<Boolean> commit = waitingInsert(-11);
+        List<Session> sessions = new ArrayList<>();
+        try (Session administrator = primary().administrator()) {
+            try {
+                Session dump = primary().administrator();
+                sessions.add(dump);
+                dump.execute("SET lock_wait_timeout = 600");
+                FutureTask<List<Session.Row>> lock =
+                        new FutureTask<>(() -> dump.rows("FLUSH TABLES WITH READ LOCK"));
+                Thread.ofVirtual().start(lock);
+                awaitValue(
+                        primary(),
+                        "SELECT COUNT(*) FROM information_schema.processlist WHERE info LIKE 'FLUSH%'",
+                        "1");
+                administrator.execute("SET GLOBAL max_connections = 10");
+                assertThatThrownBy(
+                                () -> {
+                                    for (int i = 0; i < 12; i++) {
+                                        sessions.add(primary().administrator());
+                                    }
+                                })
+                        .hasMessageContaining("Too many connections");
+
+                Polling.await(
+                        "the stall is noticed",
+                        () -> server.probe(Polling.LIMIT, SHORT) == Health.UNACKNOWLEDGED,
+                        () -> "");
+                assertThatThrownBy(() -> server.setQuorum(Quorum.NONE))
+                        .hasMessageContaining("global read lock");
+                assertThat(commit).isCompletedWithValue(true);
+                lock.get();
+            } finally {
+                administrator.execute("SET GLOBAL max_connections = 151");
+                sessions.forEach(Session::close);
+            }
+        }
+        server.setQuorum(Quorum.NONE);
+        assertThat(observed().quorum()).isEqualTo(Quorum.NONE);
+        attachVoters();
+    }
+
+    @Test
+    void aDumpThatLocksAReplicaDoesNotHoldUpItsElection() throws Exception {
+        TestNode replica = nodes.get(1);
+        try (Session dump = replica.administrator()) {
+            dump.execute("FLUSH TABLES WITH READ LOCK");
+            write();
+            awaitReceived(replica);
+            replica.server().freeze();
+            assertThat(dump.answers()).isFalse();
+        }
+        follow(replica, true);
+    }
+
+    void awaitReceived(TestNode replica) throws Exception {
+        Position end = observed().position();
+        Polling.await(
+                "the log on " + replica.node(),
+                () ->
+                        replica.server().observe() instanceof Observation.Replica it
+                                && it.received().includes(end),
+                () -> "");
+    }
+
+    /** Waits until a query succeeds on a server, and returns a value. */
+    static void awaitValue(TestNode node, String query, String expected) throws Exception {
+        Polling.await(
+                query + " on " + node.node(),
+                () -> {
+                    try (Session session = node.administrator()) {
+                        return session.text(query).equals(expected);
+                    } catch (IOException notYetReplicated) {
+                        return false;
+                    }
+                },
+                () -> node.server().observe().toString());
     }
 
     @Test
@@ -442,7 +543,12 @@ abstract class EngineScenarios {
             Polling.await(
                     "the end of the transaction", () -> check.transactions().isEmpty(), () -> "");
 
+            assertThat(primary().server().uncovered()).isEmpty();
             idle.execute("CREATE TABLE app.cache (id INT) ENGINE = MEMORY");
+            assertThat(primary().server().uncovered())
+                    .singleElement()
+                    .asString()
+                    .contains("app.cache (MEMORY)");
             administrator.execute("GRANT REPLICATION SLAVE ON *.* TO app");
             Process reader = readBinaryLog(administrator.row("SHOW BINARY LOGS").get("Log_name"));
             try {

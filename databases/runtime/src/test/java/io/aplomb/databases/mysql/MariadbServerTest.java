@@ -9,6 +9,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Health;
+import io.aplomb.host.time.Poll;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
@@ -19,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +75,107 @@ final class MariadbServerTest extends EngineScenarios {
             follow(each, true);
         }
         assertThat(group).allMatch(CompletableFuture::join);
+    }
+
+    /** A power failure leaves the position, and takes the rows that were not synced. */
+    @Test
+    void aReplicaThatMayHaveLostMyisamRowsIsNotPromotedUntilItIsCloned() throws Exception {
+        TestNode replica = replicas().getLast();
+        String count = "SELECT COUNT(*) FROM app.search";
+        try (Session client = primary().client()) {
+            client.execute(
+                    "CREATE TABLE app.search (id INT PRIMARY KEY) ENGINE = MyISAM",
+                    "INSERT INTO app.search VALUES (1), (2), (3)");
+            assertThat(primary().server().uncovered()).isEmpty();
+            assertThat(primary().server().sessionWarnings())
+                    .singleElement()
+                    .asString()
+                    .contains("app.search (MyISAM)");
+            awaitValue(replica, count, "3");
+            int clones = replica.clones();
+            replica.server().stop();
+            follow(replica, true);
+            assertThat(replica.clones()).as("after a clean stop").isEqualTo(clones);
+
+            replica.kill();
+            Files.writeString(replica.data().resolve("app/search.MYD"), "");
+            replica.server().freeze();
+            assertThat(obstacle(replica)).contains("may have lost rows");
+            replica.server().stop();
+            assertThatThrownBy(() -> follow(replica, true)).hasMessageContaining("needs a clone");
+
+            AtomicBoolean cloning = new AtomicBoolean(true);
+            FutureTask<Integer> writes = new FutureTask<>(() -> insertWhile(cloning, client));
+            Thread.ofVirtual().start(writes);
+            try {
+                follow(replica, false);
+            } finally {
+                cloning.set(false);
+            }
+            awaitValue(replica, count, Integer.toString(writes.get()));
+            assertThat(replica.clones()).isEqualTo(clones + 1);
+            assertThat(obstacle(replica)).isEmpty();
+            String report = replica.divergences().getLast();
+            assertThat(Path.of(report.substring(report.indexOf('/')), "app"))
+                    .isDirectoryContaining("glob:**/search.MYI")
+                    .isDirectoryContaining("glob:**/search.frm");
+            client.execute("DROP TABLE app.search");
+            for (TestNode each : replicas()) {
+                awaitValue(
+                        each,
+                        "SELECT COUNT(*) FROM information_schema.tables WHERE table_name = 'search'",
+                        "0");
+            }
+        }
+    }
+
+    /** Adds rows to the three of app.search, and returns their total. */
+    private static int insertWhile(AtomicBoolean wanted, Session client) throws Exception {
+        int rows = 3;
+        Poll poll = new Poll(Polling.LIMIT, 20);
+        while (wanted.get() && poll.pause()) {
+            client.execute("INSERT INTO app.search VALUES (%d)".formatted(++rows));
+        }
+        return rows;
+    }
+
+    @Test
+    void aServerThatCannotStartRepairsItsSystemTables() throws Exception {
+        TestNode replica = replicas().getLast();
+        replica.server().stop();
+        shell(
+                "cd $0; : >tc.log; chown --reference=. tc.log; dd if=/dev/zero of=aria_log.00000001 bs=8192 seek=1 count=500 conv=notrunc",
+                replica.data());
+        replica.server().freeze();
+        assertThat(obstacle(replica)).contains("may have lost rows");
+        assertThat(replica.data().resolve("tc.log")).doesNotExist();
+        assertThat(replica.data().resolveSibling(replica.node() + ".diverged"))
+                .isDirectoryContaining("glob:**/aria-*")
+                .isDirectoryContaining("glob:**/tc-*");
+        follow(replica, false);
+        assertThat(obstacle(replica)).isEmpty();
+    }
+
+    @Test
+    void aReplicaWithABacklogSaysSoInAnElection_andNamesATableWithoutAKey() throws Exception {
+        TestNode replica = replicas().getLast();
+        try (Session client = primary().client();
+                Session administrator = replica.administrator()) {
+            client.execute("CREATE TABLE app.events AS SELECT 1 AS id");
+            awaitValue(replica, "SELECT COUNT(*) FROM app.events", "1");
+            // A row lock stands for the scans, which would take minutes.
+            administrator.execute("BEGIN", "SELECT * FROM app.events FOR UPDATE");
+            client.execute("UPDATE app.events SET id = 2");
+            awaitReceived(replica);
+            assertThat(obstacle(replica)).as("within max-lag").isEmpty();
+            replica.server().freeze();
+            assertThat(obstacle(replica)).contains("far behind", "add a primary key to app.events");
+            administrator.execute("ROLLBACK");
+            replica.server().freeze();
+            assertThat(obstacle(replica)).isEmpty();
+            client.execute("DROP TABLE app.events");
+        }
+        follow(replica, true);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.aplomb.databases.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Engine;
@@ -330,6 +331,39 @@ final class PostgresqlObstaclesTest {
         }
     }
 
+    @Test
+    void changedDurability_isRestored_andALastingBacklogPreventsAPromotion() throws Exception {
+        primary.query("ALTER SYSTEM SET synchronous_commit = local");
+        primary.server().restoreAccess();
+        assertThat(primary.data().resolve("postgresql.auto.conf"))
+                .content()
+                .contains("synchronous_commit = 'on'")
+                .doesNotContain("'local'");
+
+        ReplicaSet original = set;
+        set = set.with(set.settings().with(Option.MAX_LAG, "1"));
+        try {
+            replica.query("SELECT pg_wal_replay_pause()");
+            assertThat(((Observation.Replica) replica.server().observe()).preventsPromotion())
+                    .isFalse();
+            primary.query("UPDATE aplomb.heartbeat SET at_ms = at_ms + 1");
+            awaitPromotable(false);
+            replica.query("SELECT pg_wal_replay_resume()");
+            awaitPromotable(true);
+        } finally {
+            set = original;
+        }
+    }
+
+    private void awaitPromotable(boolean expected) throws Exception {
+        Polling.await(
+                "the observation",
+                () ->
+                        replica.server().observe() instanceof Observation.Replica it
+                                && it.preventsPromotion() != expected,
+                () -> replica.server().observe().toString());
+    }
+
     private void writeSegments(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             primary.query("SELECT pg_logical_emit_message(false, 'a', 'b'), pg_switch_wal()");
@@ -455,6 +489,7 @@ final class PostgresqlObstaclesTest {
     void handOver_namesItsLosses_andDoesNotWaitForAReaderThatHangs() throws Exception {
         HandOverCheck check = primary.server().handOverCheck();
         assertThat(check.losses()).isEmpty();
+        assertThat(primary.server().uncovered()).isEmpty();
         String url = "jdbc:postgresql://127.0.0.11:%d/app".formatted(set.settings().port());
         try (Connection client = DriverManager.getConnection(url, "app", "secret")) {
             assertThat(check.transactions()).isEmpty();
@@ -465,6 +500,10 @@ final class PostgresqlObstaclesTest {
         }
         primary.query(
                 "CREATE UNLOGGED TABLE public.filled AS SELECT 1; CREATE UNLOGGED TABLE public.unused ()");
+        primary.query("ALTER ROLE app SET synchronous_commit = off");
+        assertThat(String.join("; ", primary.server().uncovered()))
+                .contains("unlogged tables postgres.public.filled;", "the role app,")
+                .doesNotContain("aplomb_");
         primary.query("SELECT pg_create_physical_replication_slot('archiver', true)");
         shell(primary, "mkdir ../archive");
         List<String> command =

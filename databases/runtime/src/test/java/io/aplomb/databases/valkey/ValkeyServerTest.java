@@ -39,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -391,6 +392,49 @@ final class ValkeyServerTest {
         assertThat(info("n1").number("maxmemory")).isEqualTo(4 << 20);
         assertThat(Path.of("/proc/%d/oom_score_adj".formatted(info("n2").number("process_id"))))
                 .hasContent("900");
+    }
+
+    @Test
+    void server_atMaxclients_isStillObservedAndProbed() throws Exception {
+        assertThat(((Observation.Primary) first.observe()).problem()).isEmpty();
+        List<ValkeyConnection> leaked = new ArrayList<>();
+        try (ValkeyConnection administrator = new Instance(node("n1")).connect()) {
+            administrator.call("CONFIG", "SET", "maxclients", 30);
+            assertThatThrownBy(
+                            () -> {
+                                for (int i = 0; i < 30; i++) {
+                                    leaked.add(connect("n1", "first"));
+                                }
+                            })
+                    .isInstanceOf(IOException.class);
+            // The server is now beyond the limit, so no connection that closes makes room.
+            administrator.call("CONFIG", "SET", "maxclients", 10);
+            assertThat(((Observation.Primary) first.observe()).problem()).contains("maxclients");
+            second.stop();
+            assertThat(first.probe(LIMIT, Duration.ofMillis(50))).isEqualTo(Health.UNACKNOWLEDGED);
+        } finally {
+            for (ValkeyConnection each : leaked) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
+    void primary_withATornLog_repairsIt_butNotDamageBeforeLaterWrites() throws Exception {
+        first.stop();
+        String zeros = "truncate -s +512 \"$0\"/n1/appendonlydir/*.incr.aof";
+        SystemPrograms.run("sh", "-c", zeros, directory.toString());
+        promote(first, "n2");
+        assertThat(call("n1", "GET", "kept")).containsExactly("yes");
+        assertThat(directory.resolve("n1/appendonly.damaged")).isNotEmptyFile();
+
+        first.stop();
+        String middle =
+                "f=$(echo \"$0\"/n1/appendonlydir/*.incr.aof); cp $f $0/log; %s; cat $0/log $0/log >>$f"
+                        .formatted(zeros);
+        SystemPrograms.run("sh", "-c", middle, directory.toString());
+        assertThatThrownBy(() -> promote(first, "n2"))
+                .hasMessageContaining("damaged before its end");
     }
 
     @Test

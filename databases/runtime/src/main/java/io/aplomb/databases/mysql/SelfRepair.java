@@ -1,0 +1,96 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.mysql.DataDirectory.Marker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The repairs without which a MariaDB server does not start. Each keeps a copy of the files that it
+ * changes.
+ *
+ * <p>Source: MariaDB documentation, "aria_chk" and "Transaction Coordinator Log".
+ */
+record SelfRepair(Instance instance) {
+    private static final Logger LOG = LoggerFactory.getLogger(SelfRepair.class);
+
+    private static final Pattern ARIA_FAILURE =
+            Pattern.compile(
+                    "Aria recovery failed|Aria engine: log initialization failed|Can't open and lock privilege tables: .*(crashed|corrupt|checksum|Incorrect|Aria)");
+
+    /** Saves the files in the directory $1, and repairs the system tables with the program $2. */
+    private static final String REPAIR_ARIA =
+            """
+            cd "$0"
+            cp -a mysql aria_log* "$1"
+            sync -f "$1"
+            rm -f aria_log.*
+            "$2" --no-defaults --silent --recover mysql/*.MAI
+            "$2" --no-defaults --silent --zerofill mysql/*.MAI
+            sync -f .
+            """;
+
+    /**
+     * Removes a tc.log that has no header, as a full disk or a power failure leaves it. Such a file
+     * records no transaction, and the server refuses to start with it.
+     */
+    void removeBlankCoordinatorLog() throws IOException, InterruptedException {
+        DataDirectory data = instance.data();
+        Path file = data.path().resolve("tc.log");
+        if (!Files.exists(file)) {
+            return;
+        }
+        ByteBuffer magic = ByteBuffer.allocate(Integer.BYTES);
+        try (FileChannel log = data.account().system().open(file)) {
+            log.read(magic, 0);
+        }
+        if (magic.getInt(0) == 0) {
+            Path kept = new KeptFiles(instance.installation()).create("tc");
+            data.account().run("mv", file.toString(), kept.toString());
+            LOG.warn("{} has no header, and was moved to {}", file, kept);
+        }
+    }
+
+    /**
+     * Repairs the system tables if the server has just exited because of them or of Aria's log. The
+     * repair can lose rows, so a replica is cloned afterwards.
+     *
+     * @return whether it has repaired them
+     */
+    boolean repairAria() throws IOException, InterruptedException {
+        boolean damaged =
+                instance.environment().processes().logTail().reversed().stream()
+                        .takeWhile(line -> !line.contains("Starting MariaDB"))
+                        .anyMatch(line -> ARIA_FAILURE.matcher(line).find());
+        if (!damaged || instance.isRunning()) {
+            return false;
+        }
+        DataDirectory data = instance.data();
+        String program = instance.installation().program("aria_chk");
+        data.write(Marker.SUSPECT, "");
+        data.write(Marker.REPAIRED, "");
+        Path kept = new KeptFiles(instance.installation()).create("aria");
+        instance.environment().progress("repairing the system tables");
+        data.account()
+                .run(
+                        List.of(
+                                "sh",
+                                "-ec",
+                                REPAIR_ARIA,
+                                data.path().toString(),
+                                kept.toString(),
+                                program),
+                        Map.of(),
+                        "",
+                        Instance.LONG_LIMIT);
+        LOG.warn("the system tables were repaired, and their former files are in {}", kept);
+        return true;
+    }
+}
