@@ -52,11 +52,13 @@ final class BalancerAttribute implements AutoCloseable {
         }
         boolean published =
                 node.state().transientAttribute(node.self(), ProxyStatus.NODE_ATTRIBUTE) != null;
-        boolean serving = serves.getAsBoolean();
+        boolean yields =
+                node.state().transientAttribute(node.self(), ProxyStatus.YIELD_ATTRIBUTE) != null;
+        boolean serving = serves.getAsBoolean() && !yields;
         if (serving) {
             keptUntilMs = nowMs + RESTART_MS;
         }
-        if (serving == published || (published && nowMs < keptUntilMs)) {
+        if (serving == published || (published && !yields && nowMs < keptUntilMs)) {
             return;
         }
         try {

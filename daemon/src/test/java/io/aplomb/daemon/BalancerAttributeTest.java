@@ -31,6 +31,16 @@ class BalancerAttributeTest {
     }
 
     @Test
+    void nodeThatYields_losesTheAttributeAtOnce_untilThatEnds() throws Exception {
+        serves = true;
+        assertThat(isPublishedAt(0)).isTrue();
+        node.apply(new Command.SetAttribute("node1", ProxyStatus.YIELD_ATTRIBUTE, "true"));
+        assertThat(isPublishedAt(500)).isFalse();
+        node.apply(new Command.SetAttribute("node1", ProxyStatus.YIELD_ATTRIBUTE, null));
+        assertThat(isPublishedAt(1_000)).isTrue();
+    }
+
+    @Test
     void nodeThatReturns_hasNoAttributeUntilItsBalancerServes() throws Exception {
         serves = true;
         assertThat(isPublishedAt(0)).isTrue();

@@ -102,7 +102,8 @@ final class FakeProxies {
                 0,
                 Wave.of(machine + name, 90).traffic(atS),
                 servers,
-                name.equals("mail") ? 0 : 600 + 25 * name.length());
+                name.equals("mail") ? 0 : 600 + 25 * name.length(),
+                null);
     }
 
     private ServerStatus server(
@@ -132,6 +133,7 @@ final class FakeProxies {
                 (long) (atS / MINUTE_S) * (name.equals(FAILING_SERVER) ? BACK_S - DIES_S : 0),
                 5 + number,
                 up && number < SERVERS ? Wave.of(machine + name, 10).traffic(atS) : NO_TRAFFIC,
-                "");
+                "",
+                null);
     }
 }

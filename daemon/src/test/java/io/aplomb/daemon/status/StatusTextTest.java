@@ -23,7 +23,19 @@ class StatusTextTest {
         var traffic = new ProxyStatus.Traffic(3, 0, 0, 40, 0, 0, 0, 0, 0, 0);
         var server =
                 new ProxyStatus.ServerStatus(
-                        "s1", "10.0.0.5:80", "DOWN", "L4CON", 1, false, 0, 0, 0, 0, traffic, "");
+                        "s1",
+                        "10.0.0.5:80",
+                        "DOWN",
+                        "L4CON",
+                        1,
+                        false,
+                        0,
+                        0,
+                        0,
+                        0,
+                        traffic,
+                        "",
+                        null);
         var proxy =
                 new ProxyStatus(
                         1,
@@ -34,7 +46,15 @@ class StatusTextTest {
                         List.of(new ProxyStatus.FrontendStatus("www", "http", "OPEN", traffic)),
                         List.of(
                                 new ProxyStatus.BackendStatus(
-                                        "app", "http", "DOWN", 0, 0, traffic, List.of(server), 0)),
+                                        "app",
+                                        "http",
+                                        "DOWN",
+                                        0,
+                                        0,
+                                        traffic,
+                                        List.of(server),
+                                        0,
+                                        null)),
                         List.of(),
                         List.of());
         return new MachineStatus(

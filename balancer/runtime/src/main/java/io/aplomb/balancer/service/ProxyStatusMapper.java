@@ -79,6 +79,7 @@ final class ProxyStatusMapper {
     private static BackendStatus backend(
             StatsRow row, List<StatsRow> servers, RunningProxies proxies) {
         BackendRuntime running = proxies.backend(row.proxyName());
+        var classification = running == null ? null : running.safeguards().classification();
         return new BackendStatus(
                 row.proxyName(),
                 row.text(Column.MODE),
@@ -87,11 +88,13 @@ final class ProxyStatusMapper {
                 row.number(Column.DOWNTIME),
                 traffic(row, upstreamRequestRate(row)),
                 servers.stream().map(server -> server(server, running)).toList(),
-                running == null ? 0 : running.counters().sum(Counter.VISITS));
+                running == null ? 0 : running.counters().sum(Counter.VISITS),
+                classification == null ? null : classification.counts().read());
     }
 
     private static ServerStatus server(StatsRow row, @Nullable BackendRuntime backend) {
         ServerRuntime running = backend == null ? null : backend.server(row.name());
+        boolean classifies = backend != null && backend.safeguards().classification() != null;
         return new ServerStatus(
                 row.name(),
                 row.text(Column.ADDR),
@@ -104,7 +107,8 @@ final class ProxyStatusMapper {
                 row.number(Column.DOWNTIME),
                 row.number(Column.RTIME),
                 traffic(row, upstreamRequestRate(row)),
-                running == null ? "" : running.ejection());
+                running == null ? "" : running.ejection(),
+                running != null && classifies ? running.feedback().outcomes().read() : null);
     }
 
     /**

@@ -88,7 +88,7 @@ public final class BackendRuntime implements ProxyFacts {
                         .map(server -> new ServerRuntime(server, this, loops, nowMs))
                         .toList();
         this.rotation = new EligibleServers(part);
-        this.safeguards = ResilienceState.of(this, part.resilience());
+        this.safeguards = ResilienceState.of(this, part);
         this.held =
                 new HeldRequests(
                         servers.isEmpty() && part.serversFile() == null ? null : part.hold());

@@ -1,8 +1,11 @@
 package io.aplomb.balancer.state;
 
+import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.Resilience;
 import io.aplomb.balancer.upstream.resilience.CircuitBreaker;
+import io.aplomb.balancer.upstream.resilience.OutcomeCounts;
 import io.aplomb.balancer.upstream.resilience.PeerComparison;
+import io.aplomb.balancer.upstream.resilience.RequestClassifier;
 import io.aplomb.balancer.upstream.resilience.RetryBudget;
 import java.util.List;
 import java.util.Objects;
@@ -19,12 +22,23 @@ public record ResilienceState(
         @Nullable RelativeEjections relative,
         @Nullable CircuitBreaker breaker,
         @Nullable RetryBudget budget,
+        @Nullable Classification classification,
         Gauge copies) {
 
-    static ResilienceState of(BackendRuntime backend, @Nullable Resilience settings) {
-        if (settings == null) {
-            return new ResilienceState(null, null, null, null, new Gauge());
-        }
+    /**
+     * The classification of the requests, which outlives reloads. It takes time for each request,
+     * so a backend has it only with relative ejection, or in HTTP mode with {@code option hold}.
+     */
+    public record Classification(RequestClassifier classifier, OutcomeCounts counts) {}
+
+    static ResilienceState of(BackendRuntime backend, BackendPart part) {
+        Resilience settings =
+                Objects.requireNonNullElse(
+                        part.resilience(), new Resilience(null, null, null, false));
+        Classification classification =
+                settings.relativeEjection() || (part.hold() != null && backend.isHttp())
+                        ? new Classification(new RequestClassifier(), new OutcomeCounts())
+                        : null;
         return new ResilienceState(
                 settings.ejection() == null ? null : new Ejections(backend, settings.ejection()),
                 settings.relativeEjection()
@@ -32,6 +46,7 @@ public record ResilienceState(
                         : null,
                 settings.breaker() == null ? null : new CircuitBreaker(settings.breaker()),
                 settings.budget() == null ? null : new RetryBudget(settings.budget()),
+                classification,
                 new Gauge());
     }
 
@@ -46,7 +61,15 @@ public record ResilienceState(
                 relative == null || old.relative == null
                         ? relative
                         : new RelativeEjections(relative.backend(), old.relative.comparison());
-        return new ResilienceState(ejections, continued, kept.breaker, kept.budget, old.copies);
+        return new ResilienceState(
+                ejections,
+                continued,
+                kept.breaker,
+                kept.budget,
+                classification == null || old.classification == null
+                        ? classification
+                        : old.classification,
+                old.copies);
     }
 
     /** Returns whether the backend has either form of {@code option outlier-ejection}. */

@@ -15,6 +15,7 @@ import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.balance.MovingAverage;
 import io.aplomb.balancer.upstream.resilience.CircuitBreaker;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
+import io.aplomb.balancer.upstream.resilience.RequestClassifier.Request;
 import io.aplomb.balancer.upstream.resilience.RetryBudget;
 import io.aplomb.http.HttpHead;
 import java.util.regex.Matcher;
@@ -44,6 +45,7 @@ final class Attempts {
     private final ResilienceState safeguards;
     private final BackendLog log;
     private final @Nullable ComparedRequest compared;
+    private final @Nullable ClassifiedRequest classified;
     private long permit = CircuitBreaker.NO_PERMIT;
 
     /** The server of the attempt in progress. */
@@ -62,10 +64,20 @@ final class Attempts {
         this.backend = backend;
         this.safeguards = backend.safeguards();
         this.log = log;
+        ResilienceState.Classification classification = safeguards.classification();
+        if (classification == null) {
+            this.compared = null;
+            this.classified = null;
+            return;
+        }
+        Request request = ClassifiedRequest.describe(owner, stream);
         this.compared =
                 safeguards.relative() == null
                         ? null
-                        : new ComparedRequest(loop, safeguards.relative(), log, owner, stream);
+                        : new ComparedRequest(
+                                loop, safeguards.relative(), log, stream, request.repeatable());
+        this.classified =
+                new ClassifiedRequest(loop, classification, owner, stream, request, compared);
     }
 
     /** Returns a reporter, or null if nothing in the backend depends on outcomes. */
@@ -78,6 +90,7 @@ final class Attempts {
         BackendPart part = backend.part();
         boolean needed =
                 part.resilience() != null
+                        || backend.safeguards().classification() != null
                         || part.balance() instanceof Balance.LeastTime
                         || part.balance() instanceof Balance.LoadHeader;
         return needed ? new Attempts(loop, backend, log, owner, stream) : null;
@@ -126,8 +139,8 @@ final class Attempts {
     }
 
     void start(ServerRuntime server) {
-        if (compared != null) {
-            compared.start(server);
+        if (classified != null) {
+            classified.start(server);
         }
         pending = server;
         startedNs = loop.nowNs();
@@ -137,8 +150,8 @@ final class Attempts {
     void connected() {
         if (!backend.isHttp()) {
             succeeded();
-        } else if (compared != null) {
-            compared.connected();
+        } else if (classified != null) {
+            classified.connected();
         }
     }
 
@@ -168,8 +181,8 @@ final class Attempts {
         pending = null;
         server.feedback().timeUs().add(elapsedUs(), loop.nowMs());
         server.feedback().outlier().succeeded();
-        if (compared != null) {
-            compared.finish(Result.SUCCESS);
+        if (classified != null) {
+            classified.finish(Result.SUCCESS);
         }
         if (safeguards.breaker() != null && safeguards.breaker().succeeded(permit, loop.nowMs())) {
             warn("circuit breaker is closed, requests pass again");
@@ -185,8 +198,8 @@ final class Attempts {
         }
         pending = null;
         lastFailed = true;
-        if (compared != null) {
-            compared.finish(Result.ERROR);
+        if (classified != null) {
+            classified.finish(Result.ERROR);
         }
         MovingAverage time = server.feedback().timeUs();
         double penaltyUs =
@@ -207,8 +220,8 @@ final class Attempts {
      * @param unreachable whether the request ends because no server was reachable
      */
     void end(boolean unreachable) {
-        if (compared != null) {
-            compared.close();
+        if (classified != null) {
+            classified.end(unreachable);
         }
         CircuitBreaker breaker = safeguards.breaker();
         if (breaker == null || permit == CircuitBreaker.NO_PERMIT) {

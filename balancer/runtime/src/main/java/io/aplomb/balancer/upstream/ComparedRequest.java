@@ -7,32 +7,25 @@ import io.aplomb.balancer.state.RelativeEjections;
 import io.aplomb.balancer.state.ServerFeedback;
 import io.aplomb.balancer.state.ServerRequest;
 import io.aplomb.balancer.state.ServerRuntime;
-import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.upstream.resilience.PeerComparison;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Attempt;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
-import io.aplomb.http.HttpHead;
-import io.aplomb.http.HttpMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One request to a backend with {@code option outlier-ejection relative}. It reports its results to
- * the {@link PeerComparison}, and may be a trial or be repeated once on a peer. It is also the
- * deadline after which its attempt hangs. Confined to the stream's event loop.
+ * the {@link PeerComparison}, and may be a trial or be repeated once on a peer. Confined to the
+ * stream's event loop.
  */
-final class ComparedRequest extends Deadline {
+final class ComparedRequest {
     private final Loop loop;
     private final RelativeEjections ejections;
     private final PeerComparison<ServerFeedback> comparison;
     private final BackendLog log;
-    private final Dispatch.Owner owner;
     private final Stream stream;
-    private final int page;
     private Stage stage;
-    private boolean hung;
-    private @Nullable Pending pending;
     private @Nullable Failure first;
 
     private enum Stage {
@@ -46,8 +39,6 @@ final class ComparedRequest extends Deadline {
         FINAL
     }
 
-    private record Pending(ServerRuntime server, Attempt<ServerFeedback> attempt) {}
-
     /** A failed first attempt, and the server for the second; null lets the balancer choose. */
     private record Failure(ServerFeedback server, Result result, @Nullable ServerRuntime peer) {}
 
@@ -55,27 +46,14 @@ final class ComparedRequest extends Deadline {
             Loop loop,
             RelativeEjections ejections,
             BackendLog log,
-            Dispatch.Owner owner,
-            Stream stream) {
+            Stream stream,
+            boolean repeatable) {
         this.loop = loop;
         this.ejections = ejections;
         this.comparison = ejections.comparison();
         this.log = log;
-        this.owner = owner;
         this.stream = stream;
-        HttpHead head = stream.requestHead();
-        this.page = head == null ? 0 : 31 * head.target().hashCode() + head.method().hashCode();
-        boolean safe =
-                head != null
-                        && (head.methodToken() == HttpMethod.GET
-                                || head.methodToken() == HttpMethod.HEAD);
-        this.stage =
-                safe
-                                && owner.canRepeat()
-                                && !stream.ruleState().isRetryDisabled()
-                                && stream.persistence().preferred() == null
-                        ? Stage.REPEATABLE
-                        : Stage.FINAL;
+        this.stage = repeatable ? Stage.REPEATABLE : Stage.FINAL;
     }
 
     /** Directs a selection to an ejected server for a trial, or to a peer after a failure. */
@@ -95,74 +73,25 @@ final class ComparedRequest extends Deadline {
         stage = Stage.FINAL;
     }
 
-    void start(ServerRuntime server) {
-        boolean persistent = server.continues(stream.persistence().preferred());
-        pending =
-                new Pending(
-                        server, new Attempt<>(server.feedback(), page, persistent, loop.nowMs()));
-        hung = false;
-        loop.disarm(this);
-    }
-
-    /** Starts the wait for the response. Until now, {@code timeout connect} has applied. */
-    void connected() {
-        loop.armIn(this, stage == Stage.TRIAL ? PeerComparison.SLOW_MS : PeerComparison.HANG_MS);
-    }
-
-    /** Records the result of the attempt, unless it has one. */
-    void finish(Result result) {
-        Pending ended = pending;
-        if (ended == null) {
-            return;
-        }
-        pending = null;
-        loop.disarm(this);
-        // An attempt that has counted as a hang does not count again as an error.
-        if (!hung || result == Result.SUCCESS) {
-            report(ended, result);
-        }
+    boolean isTrial() {
+        return stage == Stage.TRIAL;
     }
 
     boolean awaitsPeer() {
         return stage == Stage.FAILED;
     }
 
-    void close() {
-        loop.forget(this);
-    }
-
-    @Override
-    protected void expired(long nowMs) {
-        if (pending == null) {
-            return;
-        }
-        if (owner.isUploading()) {
-            start(pending.server());
-            connected();
-            return;
-        }
-        hung = true;
-        report(pending, Result.HANG);
-        if (awaitsPeer()) {
-            owner.abandonTrial();
-        }
-    }
-
-    private void report(Pending ended, Result result) {
+    void report(ServerRuntime tried, Attempt<ServerFeedback> attempt, Result result) {
         long nowMs = loop.nowMs();
-        ServerFeedback server = ended.attempt().server();
+        ServerFeedback server = attempt.server();
         if (first != null) {
             comparison.repeated(
-                    first.server(),
-                    first.result(),
-                    result,
-                    nowMs - ended.attempt().startedMs(),
-                    nowMs);
+                    first.server(), first.result(), result, nowMs - attempt.startedMs(), nowMs);
             first = null;
         }
-        if (comparison.record(ended.attempt(), result, nowMs)) {
+        if (comparison.record(attempt, result, nowMs)) {
             if (comparison.ejection(server) != null) {
-                ended.server().counters().increment(loop.index(), Counter.EJECTIONS);
+                tried.counters().increment(loop.index(), Counter.EJECTIONS);
                 stream.countBackend(Counter.EJECTIONS);
             }
             ejections.publish(log);

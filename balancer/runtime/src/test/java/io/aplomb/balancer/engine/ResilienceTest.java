@@ -4,6 +4,7 @@ import static io.aplomb.testkit.PrometheusSample.parsePage;
 import static io.aplomb.testkit.PrometheusSample.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ProxyStatus.Outcomes;
 import io.aplomb.balancer.observability.events.ServerEventEmitter;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.testkit.Polling;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -240,6 +242,70 @@ class ResilienceTest {
             Polling.await("the repeated check", () -> checks.get() >= 2, () -> "");
 
             assertThat(proxy.backend("f").servers().getFirst().isUp()).isTrue();
+        }
+    }
+
+    @Test
+    void outcomes_leaveOutWhatAClientCauses_andOutlastAReload() throws Exception {
+        AtomicReference<String> status = new AtomicReference<>("200 OK");
+        String config =
+                config(
+                        "option hold 10s",
+                        "cookie sid prefix",
+                        "http-request set-src hdr(client)",
+                        "http-request deny deny_status 413 if { path /large }",
+                        server('a', status::get) + " cookie a");
+        try (RunningProxy proxy = RunningProxy.start(config)) {
+            send(proxy, 1, "/", "Client: 192.0.2.1");
+            send(proxy, 5, "/large", "Client: 192.0.2.2");
+            status.set("500 Error");
+            send(proxy, 1, "/", "Client: 192.0.2.3\r\nCookie: sid=a~x");
+            send(proxy, 9, "/", "Client: 192.0.2.2");
+            proxy.reload(config);
+
+            var counts =
+                    Objects.requireNonNull(proxy.backend("f").safeguards().classification())
+                            .counts();
+            Polling.await("the ends of the requests", () -> counts.read().failed() >= 3, () -> "");
+            assertThat(counts.read()).isEqualTo(new Outcomes(1, 3, 0));
+            assertThat(proxy.backend("f").servers().getFirst().feedback().outcomes().read())
+                    .isEqualTo(new Outcomes(1, 2, 0));
+        }
+    }
+
+    @Test
+    @SlowTest
+    void outcomes_countARequestWhileItHangs_andAsFailedAtItsEnd() throws Exception {
+        int port =
+                port(
+                        wire -> {
+                            wire.readMessage();
+                            wire.readHead();
+                        });
+        try (RunningProxy proxy =
+                        RunningProxy.start(
+                                config(
+                                        "option hold 10s",
+                                        "timeout server 4s",
+                                        "retries 0",
+                                        "server a 127.0.0.1:" + port));
+                Wire client = ScriptedClient.connect(proxy.port("f"))) {
+            var counts =
+                    Objects.requireNonNull(proxy.backend("f").safeguards().classification())
+                            .counts();
+            client.send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
+
+            Polling.await("the hang", () -> counts.read().equals(new Outcomes(0, 0, 1)), () -> "");
+            Polling.await("the end", () -> counts.read().equals(new Outcomes(0, 1, 0)), () -> "");
+        }
+    }
+
+    private static void send(RunningProxy proxy, int count, String path, String fields) {
+        for (int i = 0; i < count; i++) {
+            try (Wire client = ScriptedClient.connect(proxy.port("f"))) {
+                client.send("GET %s HTTP/1.1\r\nHost: h\r\n%s\r\n\r\n".formatted(path, fields))
+                        .readMessage();
+            }
         }
     }
 

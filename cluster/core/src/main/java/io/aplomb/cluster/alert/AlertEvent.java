@@ -142,6 +142,7 @@ public sealed interface AlertEvent {
                         "database-down",
                         "files-down",
                         "application-down",
+                        "entry-impaired",
                         "instance-removed");
 
         /** The kinds that end one of those. */
@@ -152,6 +153,7 @@ public sealed interface AlertEvent {
                         "database-up",
                         "files-up",
                         "application-up",
+                        "entry-restored",
                         "instance-returned");
 
         boolean isAlarm() {

@@ -2,6 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable status of a load balancer process.
@@ -25,6 +26,11 @@ public record ProxyStatus(
 
     /** The attribute that a cluster node has while the balancer of its haproxy.cfg serves. */
     public static final String NODE_ATTRIBUTE = "#balancer";
+
+    /**
+     * The attribute with which a node gives up {@link #NODE_ATTRIBUTE}, because its clients fail.
+     */
+    public static final String YIELD_ATTRIBUTE = "#balancer-yields";
 
     public ProxyStatus {
         configuration = List.copyOf(configuration);
@@ -86,6 +92,15 @@ public record ProxyStatus(
             long serverErrors) {}
 
     /**
+     * The results of requests, without the failures that their pages or a single client explain.
+     *
+     * @param succeeded the total of the responses that are not errors
+     * @param failed the total of the errors, and of the requests that have ended while they hung
+     * @param hanging the requests that hang now
+     */
+    public record Outcomes(long succeeded, long failed, long hanging) {}
+
+    /**
      * Status of a frontend.
      *
      * @param status {@code OPEN}, {@code STOP} or {@code FULL}
@@ -100,6 +115,7 @@ public record ProxyStatus(
      * @param downtimeS total downtime since process start, in seconds
      * @param visits the visits since process start; a visit is a client address's series of HTTP
      *     requests, and ends after 30 minutes without one
+     * @param outcomes null if the backend does not classify its requests
      */
     public record BackendStatus(
             String name,
@@ -109,7 +125,8 @@ public record ProxyStatus(
             long downtimeS,
             Traffic traffic,
             List<ServerStatus> servers,
-            long visits) {
+            long visits,
+            @Nullable Outcomes outcomes) {
         public BackendStatus {
             servers = List.copyOf(servers);
         }
@@ -126,6 +143,8 @@ public record ProxyStatus(
      * @param ejection why the balancer has taken the server out of rotation although it passes its
      *     health check, such as {@code 5 consecutive failures}; otherwise empty. An ejection does
      *     not change {@code status}.
+     * @param outcomes those of the attempts whose client has not chosen the server, without hangs;
+     *     null if the backend does not classify its requests
      */
     public record ServerStatus(
             String name,
@@ -139,7 +158,8 @@ public record ProxyStatus(
             long downtimeS,
             long responseMs,
             Traffic traffic,
-            String ejection) {
+            String ejection,
+            @Nullable Outcomes outcomes) {
         public ServerStatus {
             // An older version does not send it.
             ejection = Objects.requireNonNullElse(ejection, "");

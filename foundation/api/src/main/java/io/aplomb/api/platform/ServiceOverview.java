@@ -2,6 +2,7 @@ package io.aplomb.api.platform;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Immutable description of what a platform file's cluster must serve, with the faults that its
@@ -10,29 +11,35 @@ import java.util.Map;
  * @param balancers the machines on which a load balancer must run
  * @param maintainedMachine the machine whose turn it is in {@code aplomb maintain}, or empty
  * @param excluded the machines that are out of service because of the network, with the reasons
+ * @param entryFaults the machines whose entry the others find not to serve, with the reasons
  */
 public record ServiceOverview(
         List<ServedApplication> applications,
         List<String> balancers,
         String maintainedMachine,
         List<MeasuredFault> faults,
-        Map<String, String> excluded) {
+        Map<String, String> excluded,
+        Map<String, String> entryFaults) {
     /** Copies the lists. */
     public ServiceOverview {
         applications = List.copyOf(applications);
         balancers = List.copyOf(balancers);
         faults = List.copyOf(faults);
         excluded = Map.copyOf(excluded);
+        // An older version does not send it.
+        entryFaults = Map.copyOf(Objects.requireNonNullElse(entryFaults, Map.of()));
     }
 
     /** Returns a copy with other faults. */
     public ServiceOverview withFaults(List<MeasuredFault> changed) {
-        return new ServiceOverview(applications, balancers, maintainedMachine, changed, excluded);
+        return new ServiceOverview(
+                applications, balancers, maintainedMachine, changed, excluded, entryFaults);
     }
 
     /** Returns a copy with other excluded machines. */
     public ServiceOverview withExcluded(Map<String, String> changed) {
-        return new ServiceOverview(applications, balancers, maintainedMachine, faults, changed);
+        return new ServiceOverview(
+                applications, balancers, maintainedMachine, faults, changed, entryFaults);
     }
 
     /**

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The checks of the cluster, the machines, their addresses and their balancer processes. */
@@ -49,6 +50,7 @@ record MachineChecks(Facts facts, Problems problems) {
         }
 
         checkBalancers();
+        new TreeMap<>(facts.service().entryFaults()).forEach(this::addEntryFault);
         facts.addresses().forEach(this::checkAddress);
         facts.snapshot().machines().stream()
                 .flatMap(machine -> machine.virtualIps().stream())
@@ -131,6 +133,16 @@ record MachineChecks(Facts facts, Problems problems) {
                 }
             }
         }
+    }
+
+    private void addEntryFault(String machine, String reason) {
+        boolean hasClients = facts.addressHolders().contains(machine) && !facts.isStandby();
+        problems.add(
+                        hasClients ? Impact.OUTAGE : Impact.WARNING,
+                        hasClients ? ProblemKind.ENTRY_FAILS : ProblemKind.ENTRY_IMPAIRED,
+                        machine,
+                        reason)
+                .onMachines(List.of(machine));
     }
 
     private void checkCertificate(String machine, CertificateStatus certificate) {

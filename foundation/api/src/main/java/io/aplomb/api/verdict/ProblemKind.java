@@ -30,6 +30,8 @@ public enum ProblemKind implements StatusValue {
     BALANCER_FULL(false, "aplomb status --full"),
     FRONTEND_FULL(false, "aplomb status --full"),
     FRONTEND_STOPPED(false, "aplomb logs %s"),
+    ENTRY_FAILS(true, "aplomb doctor --on %s"),
+    ENTRY_IMPAIRED(true, "aplomb doctor --on %s"),
     CERTIFICATE_EXPIRED(true, "aplomb doctor"),
     CERTIFICATE_EXPIRES(false, "aplomb doctor"),
     ADDRESS_MISSING(true, "aplomb logs"),

@@ -6,17 +6,18 @@ import io.aplomb.api.platform.StatusValue;
  * One period in which a condition was alerted. Times are in milliseconds since the epoch.
  * Immutable.
  *
- * @param subject the application, instance, replica set or volume, or {@code entry}
+ * @param subject the application, instance, replica set, volume or machine, or {@code entry}
  * @param text the problem, with the command to run
  * @param endedMs 0 while the alarm is open
  */
 public record Alarm(Kind kind, String subject, String text, long raisedMs, long endedMs) {
-    /** The conditions, with causes before their consequences. */
+    /** The conditions, with the outages first, and causes before their consequences. */
     public enum Kind {
         ENTRY_DOWN("entry-up"),
         DATABASE_DOWN("database-up"),
         FILES_DOWN("files-up"),
         APPLICATION_DOWN("application-up"),
+        ENTRY_IMPAIRED("entry-restored"),
         INSTANCE_REMOVED("instance-returned"),
         INSTANCE_UNHEALTHY("instance-healthy");
 
@@ -28,7 +29,7 @@ public record Alarm(Kind kind, String subject, String text, long raisedMs, long 
 
         /** Returns whether clients get errors. */
         public boolean isOutage() {
-            return this != INSTANCE_REMOVED && this != INSTANCE_UNHEALTHY;
+            return compareTo(APPLICATION_DOWN) <= 0;
         }
     }
 

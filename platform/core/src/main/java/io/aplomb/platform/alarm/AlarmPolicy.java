@@ -249,7 +249,9 @@ public final class AlarmPolicy {
     /** Returns the alarm of a kind of problem, or null. The switch must not get a default. */
     private static Alarm.@Nullable Kind alarmFor(ProblemKind kind) {
         return switch (kind) {
+            case ENTRY_IMPAIRED -> Alarm.Kind.ENTRY_IMPAIRED;
             case NO_BALANCER,
+                    ENTRY_FAILS,
                     BALANCER_SILENT,
                     FRONTEND_FULL,
                     ADDRESS_MISSING,

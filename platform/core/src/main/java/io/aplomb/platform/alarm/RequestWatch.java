@@ -4,6 +4,7 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.BackendStatus;
+import io.aplomb.api.platform.ProxyStatus.Outcomes;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
@@ -12,7 +13,8 @@ import java.util.Map;
 
 /**
  * The judgment of one application's requests, from the growth of the balancers' counters in each
- * round. A round without requests proves nothing. Not thread-safe.
+ * round. The balancers have already left out what their clients cause. A round without requests
+ * proves nothing. Not thread-safe.
  */
 final class RequestWatch {
     /** Fewer failures may come from a single visitor of a broken page. */
@@ -39,38 +41,37 @@ final class RequestWatch {
     /**
      * The counters of a backend.
      *
-     * @param failed the ended requests that had a status from 500, or whose client gave up
-     * @param answered the responses below 500 that servers have begun, which includes WebSockets
+     * @param classified false if it counts all errors and open requests, as in the user's own file
      */
-    private record Counts(long open, long ended, long failed, long answered) {
+    private record Counts(long succeeded, long failed, long open, boolean classified) {
         static Counts of(BackendStatus backend) {
-            Traffic all = backend.traffic();
+            Outcomes outcomes = backend.outcomes();
+            if (outcomes != null) {
+                return new Counts(
+                        outcomes.succeeded(), outcomes.failed(), outcomes.hanging(), true);
+            }
             long answered = 0;
-            // The balancer counts status 400 for a client that leaves before the response.
-            long abandoned = all.clientErrors() - all.denied();
             for (ServerStatus server : backend.servers()) {
                 answered += server.traffic().requests() - server.traffic().serverErrors();
-                abandoned -= server.traffic().clientErrors();
             }
-            return new Counts(
-                    all.sessions(), all.requests(), all.serverErrors() + abandoned, answered);
+            Traffic all = backend.traffic();
+            return new Counts(answered, all.serverErrors(), all.sessions(), false);
         }
 
         Counts since(Counts before) {
             return new Counts(
+                    succeeded - before.succeeded,
+                    failed - before.failed,
                     open - before.open,
-                    ended - before.ended,
-                    Math.max(0, failed - before.failed),
-                    answered - before.answered);
+                    classified);
         }
 
-        long successes() {
-            return Math.max(0, Math.max(ended - failed, answered));
-        }
-
-        /** Requests that accumulate without a response count long before their timeout. */
+        /**
+         * Requests that accumulate count long before their timeout. Without a classification, the
+         * open ones include answered WebSockets.
+         */
         long failures() {
-            return Math.max(failed, ended + open - successes());
+            return failed + Math.max(0, classified ? open : open - succeeded);
         }
     }
 
@@ -94,8 +95,8 @@ final class RequestWatch {
             Counts growth =
                     entry.getValue().since(previous.getOrDefault(entry.getKey(), entry.getValue()));
             // A reload may have reset the counters.
-            if (growth.ended() >= 0) {
-                good += growth.successes();
+            if (growth.succeeded() >= 0 && growth.failed() >= 0) {
+                good += growth.succeeded();
                 bad += growth.failures();
                 opened += growth.open();
             }

@@ -165,7 +165,7 @@ record BalancerText(Platform platform) {
         List<String> frontend = listeners(certificate);
         frontend.add(FORWARDED_HOST);
         frontend.addAll(new RouteRules(platform.applications()).redirects());
-        frontend.addAll(entry.external() ? health() : List.of());
+        frontend.addAll(health());
         frontend.addAll(ACCESS_LOG);
         frontend.addAll(entry.vcl().isPresent() ? List.of("default_backend cache") : routes());
         text.append(section("frontend entry", frontend));
@@ -306,9 +306,7 @@ record BalancerText(Platform platform) {
         Application.Routing routing = application.routing();
         List<String> lines =
                 new ArrayList<>(
-                        application.single()
-                                ? List.of(SINGLE_HOLD)
-                                : List.of("balance roundrobin", "option hold 10s", EJECTION));
+                        application.single() ? List.of(SINGLE_HOLD) : balancing(application));
         routing.sessionCookie()
                 .filter(_ -> !application.single())
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
@@ -344,15 +342,18 @@ record BalancerText(Platform platform) {
         return lines;
     }
 
+    private static List<String> balancing(Application application) {
+        List<String> lines = new ArrayList<>(List.of("balance roundrobin", "option hold 10s"));
+        if (application.routing().eject()) {
+            lines.add(EJECTION);
+        }
+        return lines;
+    }
+
     private List<String> fileServers(Application application, int port) {
-        List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                "balance roundrobin",
-                                "option hold 10s",
-                                EJECTION,
-                                "option httpchk GET " + FileServerText.HEALTH,
-                                checks(1)));
+        List<String> lines = balancing(application);
+        lines.add("option httpchk GET " + FileServerText.HEALTH);
+        lines.add(checks(1));
         lines.addAll(requestRules(application));
         for (String machine : application.on()) {
             lines.add(

@@ -407,6 +407,14 @@ final class Grammar {
                             WORD,
                             "The cookie that keeps a client on one instance. Default: JSESSIONID for Tomcat."),
                     optional(
+                            "compare-errors",
+                            new Flag(),
+                            "Undoes a rollout whose first instance fails more requests than the others. Default: true."),
+                    optional(
+                            "eject",
+                            new Flag(),
+                            "Takes an instance out of service if it fails requests that another answers. Default: true."),
+                    optional(
                             "single",
                             new Flag(),
                             "Runs one instance in the cluster, which moves if its machine fails. Default: false."),

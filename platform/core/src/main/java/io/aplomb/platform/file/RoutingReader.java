@@ -61,6 +61,8 @@ record RoutingReader(YamlReader yaml, Value application) {
                         application
                                 .text("session-cookie")
                                 .or(() -> application.get("tomcat").map(_ -> "JSESSIONID")),
+                        application.flag("eject", true),
+                        application.flag("compare-errors", true),
                         new RequestPolicy(
                                 application
                                         .get("timeout")
@@ -120,6 +122,7 @@ record RoutingReader(YamlReader yaml, Value application) {
                     "deny",
                     "restrict",
                     "compress",
+                    "eject",
                     "unbuffered",
                     "headers");
             application.get("health").ifPresent(health -> exclude(health, reason, "interval"));

@@ -49,12 +49,16 @@ public record Application(
      * @param hosts their host names, which can begin with {@code *.}; empty for all names
      * @param path the prefix of their paths, without a final slash; empty for all paths
      * @param sessionCookie the cookie by which a client stays with one server
+     * @param eject whether the balancers eject a server that fails requests
+     * @param compareErrors whether a rollout compares the errors of the two versions
      */
     public record Routing(
             List<String> hosts,
             String path,
             HealthCheck health,
             Optional<String> sessionCookie,
+            boolean eject,
+            boolean compareErrors,
             RequestPolicy policy) {
         /** Returns whether a host name stands for all names below a domain. */
         public static boolean isWildcard(String host) {

@@ -46,7 +46,7 @@ public record Entry(
     /** The port on which the daemon runs a VCL program. */
     public static final int VCL_PORT = 6081;
 
-    /** The page by which an external balancer checks each of the platform's. */
+    /** The page by which the other machines, or an external balancer, check an entry's balancer. */
     public static final String HEALTH = "/.aplomb-health";
 
     private static final Pattern SCRIPT = Pattern.compile("(?<!\\S)\\./[\\w./+-]+");

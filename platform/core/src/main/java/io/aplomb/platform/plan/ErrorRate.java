@@ -6,8 +6,8 @@ import io.aplomb.platform.compile.Instance;
 import java.util.List;
 
 /**
- * The requests of some instances, and those of their responses that had a status from 500.
- * Immutable.
+ * The requests of some instances, and the errors among them. If a balancer classifies its requests,
+ * the errors that a client can provoke are left out. Immutable.
  */
 public record ErrorRate(long requests, long errors) {
     private static final int MIN_ERRORS = 5;
@@ -18,14 +18,20 @@ public record ErrorRate(long requests, long errors) {
 
     /** Returns the totals of all balancers. */
     public static ErrorRate of(PlatformSnapshot snapshot, List<Instance> instances) {
-        List<ProxyStatus.Traffic> all =
-                instances.stream()
-                        .flatMap(each -> Health.servers(snapshot, each).stream())
-                        .map(each -> each.status().traffic())
-                        .toList();
-        return new ErrorRate(
-                all.stream().mapToLong(ProxyStatus.Traffic::requests).sum(),
-                all.stream().mapToLong(ProxyStatus.Traffic::serverErrors).sum());
+        long requests = 0;
+        long errors = 0;
+        for (Instance instance : instances) {
+            for (Health.Server server : Health.servers(snapshot, instance)) {
+                ProxyStatus.Outcomes outcomes = server.status().outcomes();
+                ProxyStatus.Traffic all = server.status().traffic();
+                requests +=
+                        outcomes == null
+                                ? all.requests()
+                                : outcomes.succeeded() + outcomes.failed();
+                errors += outcomes == null ? all.serverErrors() : outcomes.failed();
+            }
+        }
+        return new ErrorRate(requests, errors);
     }
 
     /** Returns the increase since earlier totals. */

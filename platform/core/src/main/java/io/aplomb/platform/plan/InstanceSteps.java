@@ -143,7 +143,13 @@ final class InstanceSteps {
     }
 
     private void compareErrors(Instance instance) {
-        if (instance.isFileServer() || !compared.add(instance.application())) {
+        boolean wanted =
+                draft.desired.platform().applications().stream()
+                        .anyMatch(
+                                each ->
+                                        each.name().equals(instance.application())
+                                                && each.routing().compareErrors());
+        if (!wanted || instance.isFileServer() || !compared.add(instance.application())) {
             return;
         }
         List<Instance> others =

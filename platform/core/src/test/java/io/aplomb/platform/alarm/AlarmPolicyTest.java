@@ -81,6 +81,27 @@ class AlarmPolicyTest {
     }
 
     @Test
+    void refusedRequests_andFailuresThatTheBalancerExplains_raiseNothing() {
+        Runnable traffic =
+                () -> {
+                    platform.good += 10;
+                    platform.refused += 30;
+                    platform.explained += 30;
+                };
+        assertThat(run(3_600, traffic)).isEmpty();
+    }
+
+    @Test
+    void backendWithoutAClassification_isJudgedByItsErrorsAndOpenRequests() {
+        platform.classifies = false;
+        assertThat(run(60, () -> platform.refused += 30)).isEmpty();
+        assertThat(run(60, () -> platform.webSockets += 20)).isEmpty();
+        assertThat(run(20, 4, 6)).containsExactly("application-down");
+        assertThat(run(20, 10, 0)).containsExactly("application-up");
+        assertThat(run(20, () -> platform.waiting += 3)).containsExactly("application-down");
+    }
+
+    @Test
     void crawlerOfABrokenPage_onAnIdleSite_raisesNothing() {
         for (int i = 0; i < 10; i++) {
             platform.errors++;
@@ -185,6 +206,20 @@ class AlarmPolicyTest {
         assertThat(run(20, 0, 0)).containsExactly("entry-down");
         platform.certificates.clear();
         assertThat(run(20, 0, 0)).containsExactly("entry-up");
+    }
+
+    @Test
+    void entryFault_isAnOutageOnlyOnTheMachineWithTheAddress() {
+        platform.entryFaults.put("b", "its port is blocked");
+        assertThat(run(20, 10, 0)).containsExactly("entry-impaired");
+        assertThat(stored.alarms().getFirst().text())
+                .startsWith("b cannot serve as the entry: its port is blocked");
+        assertThat(serves()).isTrue();
+
+        platform.entryFaults.put("a", "its port is blocked");
+        assertThat(run(20, 0, 0)).containsExactly("entry-down");
+        platform.entryFaults.clear();
+        assertThat(run(70, 10, 0)).containsExactly("entry-up", "entry-restored");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.BackendStatus;
 import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
+import io.aplomb.api.platform.ProxyStatus.Outcomes;
 import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.ServiceOverview;
@@ -39,6 +40,7 @@ final class SimulatedPlatform {
     final Map<String, String> excluded = new HashMap<>();
     final Map<String, MemberState> memberStates = new HashMap<>();
     final Map<String, List<CertificateStatus>> certificates = new HashMap<>();
+    final Map<String, String> entryFaults = new HashMap<>();
     final Set<String> lost = new HashSet<>();
     final Set<String> silent = new HashSet<>();
     final Set<String> hungBalancers = new HashSet<>();
@@ -59,6 +61,12 @@ final class SimulatedPlatform {
     long abandoned;
     long waiting;
     long webSockets;
+
+    /** Requests that the balancer has refused, and those whose failure it has explained. */
+    long refused;
+
+    long explained;
+    boolean classifies = true;
 
     PlatformSnapshot snapshot() {
         List<String> names = List.of("a", "b", "c");
@@ -98,7 +106,13 @@ final class SimulatedPlatform {
                                                         "web-" + name + "-80", name, name + ":80"))
                                 .toList());
         var service =
-                new ServiceOverview(List.of(application), SERVERS, maintained, List.of(), excluded);
+                new ServiceOverview(
+                        List.of(application),
+                        SERVERS,
+                        maintained,
+                        List.of(),
+                        excluded,
+                        entryFaults);
         return new PlatformSnapshot(
                 nowMs,
                 "shop",
@@ -202,13 +216,26 @@ final class SimulatedPlatform {
                 List.of(
                         server(
                                 "a",
-                                active ? traffic(0, good + errors + webSockets, 0, errors) : none),
+                                active
+                                        ? traffic(
+                                                0,
+                                                good + errors + explained + webSockets,
+                                                0,
+                                                errors + explained)
+                                        : none),
                         server("b", none));
         Traffic all =
                 active
                         ? traffic(
-                                waiting + webSockets, good + errors + abandoned, abandoned, errors)
+                                waiting + webSockets,
+                                good + errors + explained + abandoned + refused,
+                                abandoned + refused,
+                                errors + explained)
                         : none;
+        Outcomes outcomes =
+                active && classifies
+                        ? new Outcomes(good + webSockets, errors + abandoned, waiting)
+                        : null;
         return new ProxyStatus(
                 1,
                 List.of(),
@@ -216,7 +243,7 @@ final class SimulatedPlatform {
                 0,
                 0,
                 List.of(),
-                List.of(new BackendStatus(backend, "http", "UP", 0, 0, all, servers, 0)),
+                List.of(new BackendStatus(backend, "http", "UP", 0, 0, all, servers, 0, outcomes)),
                 List.of(),
                 certificates.getOrDefault(active ? "a" : "b", List.of()));
     }
@@ -234,7 +261,8 @@ final class SimulatedPlatform {
                 0,
                 0,
                 traffic,
-                ejections.getOrDefault(name, ""));
+                ejections.getOrDefault(name, ""),
+                null);
     }
 
     private static Traffic traffic(long open, long requests, long clientErrors, long serverErrors) {

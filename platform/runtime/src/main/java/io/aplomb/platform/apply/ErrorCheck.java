@@ -27,7 +27,7 @@ record ErrorCheck(Cluster cluster, Step.CompareErrors step) {
             ErrorRate old = between(start, now, step.others());
             if (own.isClearlyAbove(old)) {
                 throw new IOException(
-                        "the new version has failed %d of %d requests, and the previous one %d of %d"
+                        "the new version has failed %d of %d requests, and the previous one %d of %d; to deploy it regardless, set 'compare-errors: false'"
                                 .formatted(
                                         own.errors(),
                                         own.requests(),

@@ -83,7 +83,7 @@ public final class ApplicationService implements DaemonService {
         return new ReplicatedValue<>(store.node(), HISTORY, HISTORY_NAME);
     }
 
-    static Map<String, String> balancerFiles(ClusterState state) {
+    public static Map<String, String> balancerFiles(ClusterState state) {
         Map<String, String> texts = new HashMap<>();
         state.documents().find(Desired.HAPROXY).ifPresent(it -> texts.putAll(it.current().texts()));
         texts.keySet().removeIf(machine -> state.membership().find(machine).isEmpty());

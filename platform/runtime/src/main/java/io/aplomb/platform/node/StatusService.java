@@ -13,6 +13,7 @@ import io.aplomb.daemon.platform.ApplicationQueries;
 import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.MaintenancePages;
+import io.aplomb.platform.entry.EntryReports;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.ApplicationOverview;
 import io.aplomb.platform.plan.History;
@@ -75,7 +76,7 @@ public final class StatusService implements DaemonService {
                 .all();
     }
 
-    /** Returns what a state's platform must serve, without any measured fault. */
+    /** Returns what a state's platform must serve, without the faults that its leader measures. */
     public static ServiceOverview service(ClusterState state, String maintainedMachine) {
         Map<String, String> files = ApplicationService.balancerFiles(state);
         History history =
@@ -91,7 +92,8 @@ public final class StatusService implements DaemonService {
                         .toList(),
                 maintainedMachine,
                 List.of(),
-                Map.of());
+                Map.of(),
+                EntryReports.in(state).faults());
     }
 
     private static String[] log(DaemonContext daemon, ApplicationQueries.LogRequest request)

@@ -104,6 +104,28 @@ class DeploymentTest {
         assertThat(apply(FILE, 1)).isEmpty();
     }
 
+    @Test
+    void failingVersion_isDeployed_ifTheFileTurnsTheComparisonOff() throws Exception {
+        apply(FILE, 1);
+
+        apply(
+                FILE.replace("./server", "./faulty")
+                        .replace("    build:", "    compare-errors: false\n    build:"),
+                2);
+
+        assertThat(cluster.applications.history.of("web")).hasSize(2);
+    }
+
+    @Test
+    void errors_thatTheBalancerAttributesToAClient_undoNoRollout() throws Exception {
+        apply(FILE, 1);
+        cluster.errorsAreProvoked = true;
+
+        apply(FILE.replace("./server", "./faulty"), 2);
+
+        assertThat(cluster.applications.history.of("web")).hasSize(2);
+    }
+
     @ParameterizedTest
     @CsvSource({"./server, server-8080", "./mail, worker-mail"})
     void programThatDoesNotStart_isReportedWithTheEndOfItsLog(String part, String source)

@@ -106,6 +106,8 @@ final class FakeCluster implements Cluster {
     /** Whether the snapshot has the status of a link. */
     boolean reportsSite = true;
 
+    boolean errorsAreProvoked;
+
     /** The beginning of the changes that are refused. */
     String refused = "nothing";
 
@@ -284,7 +286,11 @@ final class FakeCluster implements Cluster {
                         0,
                         0,
                         faulty ? nowMs / 500 : 0);
-        return new ServerStatus(server, address, status, "", 1, false, 0, 0, 0, 0, traffic, "");
+        long failed = errorsAreProvoked ? 0 : traffic.serverErrors();
+        var outcomes =
+                new ProxyStatus.Outcomes(traffic.requests() - traffic.serverErrors(), failed, 0);
+        return new ServerStatus(
+                server, address, status, "", 1, false, 0, 0, 0, 0, traffic, "", outcomes);
     }
 
     @Override
@@ -366,6 +372,7 @@ final class FakeCluster implements Cluster {
                 addresses.keySet().stream().filter(each -> !balancerText(each).isEmpty()).toList(),
                 "",
                 List.of(),
+                Map.of(),
                 Map.of());
     }
 
@@ -404,7 +411,8 @@ final class FakeCluster implements Cluster {
                         0,
                         new Traffic(0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                         servers(machine),
-                        0);
+                        0,
+                        null);
         ProxyStatus proxy =
                 new ProxyStatus(
                         1, List.of(), 0, 0, 0, List.of(), List.of(backend), List.of(), List.of());

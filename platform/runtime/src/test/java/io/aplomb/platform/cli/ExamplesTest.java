@@ -120,7 +120,7 @@ class ExamplesTest {
                 timing: relaxed
                 entry: {address: "2001:db8::100/64", vcl: own.vcl}
                 applications:
-                  api: {on: [a, b], command: ./api --name "it's", host: api.example.org, path: /v1/, session-cookie: sid}
+                  api: {on: [a, b], command: ./api --name "it's", host: api.example.org, path: /v1/, session-cookie: sid, eject: false}
                   admin: {on: a, agent: "ocf:heartbeat:nginx", files: conf, parameters: {configfile: "${RELEASE}/n.conf"}, port: 81, path: /v1/admin}
                 database: {engine: galera, on: [a, b], options: {max-lag: 3}}
                 backups: {to: /mnt/backups}

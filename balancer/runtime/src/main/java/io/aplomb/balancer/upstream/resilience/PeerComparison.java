@@ -1,5 +1,7 @@
 package io.aplomb.balancer.upstream.resilience;
 
+import io.aplomb.balancer.upstream.resilience.RequestClassifier.Page;
+import io.aplomb.balancer.upstream.resilience.RequestClassifier.Request;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +17,11 @@ import org.jspecify.annotations.Nullable;
  * excess has lasted longer than a pause, and the peer has answered meanwhile.
  *
  * <p><b>Errors that a client provokes.</b> The caller repeats the safe requests of a suspected
- * server on a peer, and a failure there cancels the first. Requests with persistence cannot be
- * repeated. They count only for pages that are known to work, and one success cancels them all.
+ * server on a peer, and a failure there cancels the first. A hang, and the error of a request that
+ * cannot be repeated, count only if the page does not explain them, and if they are not those of
+ * the server's {@link DominantClient}. A client with persistence has chosen the server, and loses
+ * its session with it. Its errors count only for pages that have worked, its hangs only for several
+ * pages that are always prompt, and one success cancels them all.
  *
  * <p><b>Return.</b> An ejected server gets a few safe requests as trials. It returns when none has
  * failed for some time, or when the other servers are unavailable or fail too.
@@ -55,11 +60,9 @@ public final class PeerComparison<K> {
     private static final long MAX_EJECTION_MS = 160_000;
     private static final long RELAPSE_MS = 60_000;
     private static final long IDLE_MS = 300_000;
-    private static final int KNOWN_PAGES = 1024;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Map<K, Member> members = new LinkedHashMap<>();
-    private final int[] workingPages = new int[KNOWN_PAGES];
     private volatile boolean anyEjected;
 
     /** The result of an attempt. A {@code HANG} may be followed by a {@code SUCCESS}. */
@@ -72,10 +75,11 @@ public final class PeerComparison<K> {
     /**
      * One request to one server.
      *
-     * @param page a hash of the method, the path and the query
+     * @param page the history of its page, at the time of the result
      * @param persistent whether the client has chosen the server, as with a cookie
      */
-    public record Attempt<K>(K server, int page, boolean persistent, long startedMs) {}
+    public record Attempt<K>(
+            K server, Request request, Page page, boolean persistent, long startedMs) {}
 
     /**
      * Sets the servers that would accept new clients if they were not ejected. All others are
@@ -100,20 +104,33 @@ public final class PeerComparison<K> {
         if (member == null || member.ejection != null || attempt.startedMs() <= member.joinedMs) {
             return false;
         }
-        int slot = Math.floorMod(attempt.page(), KNOWN_PAGES);
         if (result == Result.SUCCESS) {
-            if (nowMs - attempt.startedMs() < HANG_MS) {
-                workingPages[slot] = attempt.page();
-            }
             member.succeeded(attempt, nowMs);
             return false;
         }
-        if ((attempt.persistent() && workingPages[slot] != attempt.page())
-                || (result == Result.HANG && member.isWarmingUp(nowMs))) {
+        if ((result == Result.HANG && member.isWarmingUp(nowMs))
+                || !counts(member, attempt, result, nowMs)) {
             return false;
         }
         member.failed(attempt, result, nowMs);
         return ejectIfWorse(member, result, nowMs) || restore(nowMs);
+    }
+
+    private boolean counts(Member member, Attempt<K> attempt, Result result, long nowMs) {
+        Request request = attempt.request();
+        if (request.repeatable() && result == Result.ERROR) {
+            return true;
+        }
+        Page page = attempt.page();
+        if (page.explains(result) || (attempt.persistent() && page == Page.UNKNOWN)) {
+            return false;
+        }
+        if (attempt.persistent()
+                && result == Result.HANG
+                && !(page == Page.PROMPT && member.hangsForSeveralPages(request.page()))) {
+            return false;
+        }
+        return !member.dominant.excuses(request.client(), nowMs);
     }
 
     /** Returns the servers on which a safe request may be repeated after it has failed on one. */
@@ -255,10 +272,15 @@ public final class PeerComparison<K> {
     /** The recent results and the ejection of one available server. */
     private final class Member {
         final K server;
+        final DominantClient dominant = new DominantClient(0);
         boolean backup;
         long joinedMs;
         int balancedExcess;
         int persistentExcess;
+
+        /** The page of the first hang with persistence since the last success, or null. */
+        @Nullable Integer hungPage;
+
         double averageFailures;
         long successMs = NEVER;
         long fastSuccessMs = NEVER;
@@ -305,7 +327,16 @@ public final class PeerComparison<K> {
             return successMs == NEVER && returnMs == NEVER && nowMs - joinedMs < WARM_UP_MS;
         }
 
+        boolean hangsForSeveralPages(int page) {
+            if (hungPage == null) {
+                hungPage = page;
+            }
+            return hungPage != page || persistentExcess > 0;
+        }
+
         void succeeded(Attempt<K> attempt, long nowMs) {
+            dominant.succeeded(attempt.request().client(), nowMs);
+            hungPage = null;
             averageFailures *= 1 - RATE_WEIGHT;
             successMs = nowMs;
             persistentExcess = 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Attempt;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
+import io.aplomb.balancer.upstream.resilience.RequestClassifier.Page;
 import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Reply;
 import io.aplomb.balancer.upstream.resilience.SimulatedBackend.Request;
 import io.aplomb.testkit.Seeds;
@@ -130,8 +131,11 @@ class PeerComparisonTest {
         PeerComparison<String> comparison = new PeerComparison<>();
         comparison.available(List.of("a", "b"), List.of(), 0);
 
-        comparison.record(new Attempt<>("a", 1, false, 4_990), Result.SUCCESS, 5_000);
-        comparison.record(new Attempt<>("b", 1, false, 1_000), Result.SUCCESS, 5_000);
+        var request = new RequestClassifier.Request(1, 1, true);
+        comparison.record(
+                new Attempt<>("a", request, Page.WORKING, false, 4_990), Result.SUCCESS, 5_000);
+        comparison.record(
+                new Attempt<>("b", request, Page.WORKING, false, 1_000), Result.SUCCESS, 5_000);
 
         assertThat(comparison.excusesCheck("a", 4_000)).isFalse();
         assertThat(comparison.excusesCheck("b", 4_000)).isTrue();
@@ -223,6 +227,85 @@ class PeerComparisonTest {
                     backend.run(60_000, (_, request) -> backend.reply(!request.provokes()));
                     assertThat(backend.ejectionsMs).isEmpty();
                 });
+    }
+
+    @Test
+    void longPolls_ofClientsWithACookie_ejectNothing_evenIfOftenAnsweredAtOnce() {
+        simulate(
+                new Request(1, true, 1, false),
+                backend -> {
+                    for (int client = 2; client < 6; client++) {
+                        Request poll = new Request(3, true, 0, true, client);
+                        backend.every(
+                                backend.random.nextLong(10_000, 12_000), () -> backend.send(poll));
+                    }
+                    for (int minute = 0; minute < 3; minute++) {
+                        backend.runHealthy(30_000);
+                        backend.run(
+                                30_000,
+                                (_, request) ->
+                                        request.provokes()
+                                                ? new Reply(true, 10_000)
+                                                : backend.reply(true));
+                    }
+                    assertThat(backend.ejectionsMs).isEmpty();
+                });
+    }
+
+    @Test
+    void server_whosePromptPagesHangForItsOnlyClient_isEjected() {
+        simulate(
+                new Request(1, true, 1, false, 2),
+                backend -> {
+                    backend.every(600, () -> backend.send(new Request(1, true, 0, false)));
+                    backend.every(600, () -> backend.send(new Request(3, true, 0, false)));
+                    backend.runHealthy(10_000);
+                    backend.run(5_000, (server, _) -> server == 0 ? NO_REPLY : backend.reply(true));
+                    assertThat(backend.ejectionsMs).hasSize(1);
+                });
+    }
+
+    @Test
+    void server_thatHangsForOneClientWithEverNewPages_isEjected() {
+        SEEDS.forEach(
+                seed -> {
+                    SimulatedBackend backend = new SimulatedBackend(seed);
+                    backend.every(
+                            333,
+                            () ->
+                                    backend.send(
+                                            new Request(
+                                                    backend.random.nextInt(),
+                                                    false,
+                                                    ANY_SERVER,
+                                                    false)));
+                    backend.runHealthy(FAULT_MS);
+                    backend.run(5_000, (server, _) -> server == 0 ? NO_REPLY : backend.reply(true));
+                    assertThat(backend.ejectionsMs).hasSize(1);
+                });
+    }
+
+    @Test
+    void client_thatProvokesUnrepeatableErrorsInStepWithRoundRobin_ejectsNothing() {
+        for (boolean everNewPages : List.of(false, true)) {
+            simulate(
+                    new Request(1, true, 1, false),
+                    backend -> {
+                        if (everNewPages) {
+                            backend.every(
+                                    2_000, () -> backend.send(new Request(1, true, 0, false, 2)));
+                        }
+                        backend.every(
+                                50,
+                                () -> {
+                                    int page = everNewPages ? backend.random.nextInt() : 3;
+                                    backend.send(new Request(page, false, ANY_SERVER, true));
+                                    backend.send(GET);
+                                });
+                        backend.run(60_000, (_, request) -> backend.reply(!request.provokes()));
+                        assertThat(backend.ejectionsMs).isEmpty();
+                    });
+        }
     }
 
     @Test

@@ -28,6 +28,7 @@ final class SimulatedBackend {
     long lastFailedMs;
 
     private final PeerComparison<Integer> comparison = new PeerComparison<>();
+    private final RequestClassifier classifier = new RequestClassifier();
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::atMs));
     private BiFunction<Integer, Request, Reply> servers = (_, _) -> reply(true);
@@ -35,7 +36,11 @@ final class SimulatedBackend {
     private List<Integer> backups = List.of();
     private int turn;
 
-    record Request(int page, boolean safe, int server, boolean provokes) {}
+    record Request(int page, boolean safe, int server, boolean provokes, int client) {
+        Request(int page, boolean safe, int server, boolean provokes) {
+            this(page, safe, server, provokes, 1);
+        }
+    }
 
     record Reply(boolean good, long delayMs) {}
 
@@ -121,7 +126,7 @@ final class SimulatedBackend {
 
     private void attempt(
             int server, Request request, @Nullable Integer trial, ObjLongConsumer<Result> then) {
-        var attempt = new Attempt<>(server, request.page(), request.server() == server, nowMs);
+        long startedMs = nowMs;
         Reply reply = servers.apply(server, request);
         long waitMs =
                 Math.min(
@@ -132,12 +137,32 @@ final class SimulatedBackend {
         after(
                 waitMs,
                 () -> {
-                    comparison.record(attempt, result, nowMs);
+                    record(server, request, startedMs, result);
                     then.accept(result, waitMs);
                 });
         if (result == Result.HANG && reply.good() && trial == null) {
-            after(reply.delayMs(), () -> comparison.record(attempt, Result.SUCCESS, nowMs));
+            after(reply.delayMs(), () -> record(server, request, startedMs, Result.SUCCESS));
         }
+    }
+
+    private void record(int server, Request request, long startedMs, Result result) {
+        boolean repeatable = request.safe() && request.server() == ANY_SERVER;
+        var classified =
+                new RequestClassifier.Request(request.page(), request.client(), repeatable);
+        if (result == Result.SUCCESS) {
+            classifier.succeeded(classified, nowMs - startedMs, nowMs);
+        } else {
+            classifier.failed(classified, result, nowMs);
+        }
+        comparison.record(
+                new Attempt<>(
+                        server,
+                        classified,
+                        classifier.page(classified),
+                        request.server() == server,
+                        startedMs),
+                result,
+                nowMs);
     }
 
     private int choose(Request request) {
