@@ -37,6 +37,7 @@ final class LocalStore {
     private final NodeFiles files;
     private final StoreSettings settings;
     private final String identity;
+    private final SpaceReserve reserve;
 
     /**
      * Creates an instance.
@@ -54,6 +55,7 @@ final class LocalStore {
         this.files = files;
         this.settings = settings(files.state(), cluster, me, renewal, settings, trusted);
         this.identity = me.identity();
+        this.reserve = new SpaceReserve(files.store());
     }
 
     static StoreSettings settings(
@@ -102,6 +104,9 @@ final class LocalStore {
             throws IOException {
         Store store;
         if (Store.identity(files.store()).isPresent()) {
+            if (files.store().toFile().getUsableSpace() < REQUIRED_BYTES) {
+                reserve.release();
+            }
             store = Store.open(settings, stateMachine, listener);
         } else if (files.initializedIdentity().equals(Optional.of(identity))) {
             throw new IOException(
@@ -124,6 +129,11 @@ final class LocalStore {
         return store;
     }
 
+    /** See {@link SpaceReserve#adjust}. Any thread may call it. */
+    void adjustReserve() {
+        reserve.adjust();
+    }
+
     StoreTimings timings() {
         return settings.timings();
     }
@@ -137,9 +147,12 @@ final class LocalStore {
 
     /**
      * Verifies that the store's disk accepts writes. A store that is opened on a full disk could
-     * win an election and then fail again.
+     * win an election and then fail again. A full disk first gets a piece of the reserve.
      */
     void checkWritable() throws IOException {
+        if (files.store().toFile().getUsableSpace() < 2L * REQUIRED_BYTES) {
+            reserve.release();
+        }
         Path probe = files.store().resolve("write-test");
         try {
             AtomicFile.writeSecret(probe, new byte[REQUIRED_BYTES]);

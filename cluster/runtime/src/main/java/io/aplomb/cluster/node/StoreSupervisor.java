@@ -272,6 +272,7 @@ final class StoreSupervisor implements AutoCloseable {
                 pause = monitor.pause();
                 reopenDelay = hasLeaderContact() ? FIRST_REOPEN_DELAY : reopenDelay;
                 saveConfiguration();
+                localStore.adjustReserve();
             }
         }
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
  * identity      owner of the data and initial members; created last, when all else is in place
  * raft/GROUP/   Ratis's log and snapshots for the current generation
  * disk-test     one byte, which is rewritten to find out whether the disk works
+ * reserve       space that the node gives to the store when the disk is full
  * old/          data of the previous generation, kept for the operator
  * </pre>
  *

@@ -218,6 +218,38 @@ class StoreSupervisorTest {
 
     @Test
     @SystemTest
+    void fullDisk_withAReserve_keepsTheNodeInTheCluster() throws Exception {
+        RequiredPrivileges.root();
+        Path disk = Files.createDirectory(directory.resolve("node3"));
+        run("mount", "-t", "tmpfs", "-o", "size=160m", "tmpfs", disk.toString());
+        try {
+            Node other = start(Member.Kind.VOTER, Member.Kind.VOTER, Member.Kind.VOTER);
+            Node full = nodes.getLast();
+            await("the reserve", () -> disk.resolve("store/reserve").toFile().length() >= 4 << 20);
+            long freeBytes = Files.getFileStore(disk).getUsableSpace();
+            run(
+                    "mount",
+                    "-o",
+                    "remount,size=" + ((160 << 20) - freeBytes + (1 << 20)),
+                    disk.toString());
+            run("sh", "-c", "cat /dev/zero >$0/filler 2>/dev/null || true", disk.toString());
+            for (int i = 0; i < 10; i++) {
+                byte[] noise = new byte[100_000];
+                new Random(i).nextBytes(noise);
+                configure(other, HexFormat.of().formatHex(noise));
+            }
+            configure(other, "while full");
+
+            await("the change", () -> comment(full.state.state()).equals("while full"));
+            await("the contact", full.store::hasLeaderContact);
+        } finally {
+            close();
+            run("umount", "-l", disk.toString());
+        }
+    }
+
+    @Test
+    @SystemTest
     void readOnlyDisk_shortensTheDaemonTimeoutOfThatNode() throws Exception {
         RequiredPrivileges.root();
         String disk = Files.createDirectory(directory.resolve("node3")).toString();

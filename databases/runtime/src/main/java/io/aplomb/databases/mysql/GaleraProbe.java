@@ -47,10 +47,8 @@ final class GaleraProbe implements AutoCloseable {
         if (!writesToDisk(writer ? hangLimit : replicaLimit)) {
             return writer ? Health.UNRESPONSIVE : Health.UNACKNOWLEDGED;
         }
-        if (++count % Probe.PROBES_PER_PURGE == 0
-                && instance.environment().set().component().domain().isLogged()) {
-            Probe.purge(instance);
-        }
+        boolean full = DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED;
+        Health disk = Probe.freeSpace(instance, ++count, full ? Health.DISK_FULL : Health.ALIVE);
         try (Session session = instance.connect(hangLimit)) {
             session.execute(GaleraServer.NO_SYNC_WAIT);
             admission = admission.afterLogin(session);
@@ -70,9 +68,7 @@ final class GaleraProbe implements AutoCloseable {
         if (!heartbeat.isPending()) {
             heartbeat.begin();
         }
-        return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
-                ? Health.DISK_FULL
-                : Health.ALIVE;
+        return disk;
     }
 
     /** Returns whether the server accepts new connections. Any thread may call it. */

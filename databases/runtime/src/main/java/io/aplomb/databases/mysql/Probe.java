@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class Probe implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Probe.class);
     private static final Duration STEP = Duration.ofMillis(200);
-    static final int PROBES_PER_PURGE = 10;
+    private static final int PROBES_PER_PURGE = 10;
     private static final long MIB = 1 << 20;
 
     private final Instance instance;
@@ -59,10 +59,7 @@ final class Probe implements AutoCloseable {
                     session.holds("@@global.read_only")
                             ? Health.ALIVE
                             : commit(session, hangLimit, replicaLimit);
-            if (health != Health.UNRESPONSIVE && ++count % PROBES_PER_PURGE == 0) {
-                purge(instance);
-            }
-            return health;
+            return health == Health.UNRESPONSIVE ? health : freeSpace(instance, ++count, health);
         } catch (IOException failed) {
             return Session.isTimeout(failed) && hasStarted(instance)
                     ? Health.UNRESPONSIVE
@@ -167,11 +164,43 @@ final class Probe implements AutoCloseable {
     }
 
     /**
+     * Limits the binary logs and the temporary files. Returns the health, which is not {@link
+     * Health#DISK_FULL} if that has freed space.
+     *
+     * @param count the number of the probe
+     */
+    static Health freeSpace(Instance instance, long count, Health health)
+            throws InterruptedException {
+        Path data = instance.data().path();
+        // The query comes first, so that its files do not displace log that a reader needs.
+        boolean killed = new TemporaryFiles(instance).limit();
+        if (!killed
+                && (count % PROBES_PER_PURGE == 0 || DiskSpace.of(data) != DiskSpace.SUFFICIENT)) {
+            purge(instance);
+        }
+        return health == Health.DISK_FULL && (killed || DiskSpace.of(data) != DiskSpace.EXHAUSTED)
+                ? Health.ALIVE
+                : health;
+    }
+
+    /**
      * Removes old binary logs. It has its own connection, because a waiting commit can delay it,
      * which is not a hang.
      */
     static void purge(Instance instance) {
+        ReplicaSet set = instance.environment().set();
+        if (set.isGalera()
+                && !set.isPassive()
+                && !set.component().domain().isLogged()
+                && DiskSpace.of(instance.data().path()) == DiskSpace.SUFFICIENT) {
+            return; // a binary log is then the administrator's
+        }
         try (Session session = instance.connect(Duration.ofSeconds(1))) {
+            // On a full disk, a statement goes on waiting after its connection has been closed.
+            if (session.holds(
+                    "EXISTS (SELECT 1 FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND (info LIKE 'PURGE BINARY%' OR info = 'SHOW BINARY LOGS'))")) {
+                return;
+            }
             List<Session.Row> logs = session.rows("SHOW BINARY LOGS");
             long allowedBytes = allowedMib(instance, session, logs) * MIB;
             long bytes = 0;
@@ -190,20 +219,20 @@ final class Probe implements AutoCloseable {
 
     private static long allowedMib(Instance instance, Session session, List<Session.Row> logs)
             throws IOException {
-        ReplicaSet set = instance.environment().set();
-        long usualMib = set.settings().number(Option.MAX_RETAINED_LOG);
-        if (set.isGalera()
-                || !set.primary().equals(instance.environment().node())
-                || RetainedLog.catchingUp(set).isEmpty()) {
-            return usualMib;
-        }
-        long retainedBytes = 0;
-        for (Session.Row log : logs) {
-            retainedBytes += log.number("File_size");
-        }
+        long retainedMib = logs.stream().mapToLong(log -> log.number("File_size")).sum() / MIB;
         Path directory = Path.of(session.text("@@log_bin_basename")).resolveSibling(".");
-        return RetainedLog.duringCopyMib(
-                usualMib, retainedBytes / MIB, directory.toFile().getUsableSpace() / MIB);
+        ReplicaSet set = instance.environment().set();
+        long wantedMib = set.settings().number(Option.MAX_RETAINED_LOG);
+        if (!set.isGalera()
+                && set.primary().equals(instance.environment().node())
+                && !RetainedLog.catchingUp(set).isEmpty()) {
+            wantedMib =
+                    RetainedLog.duringCopyMib(
+                            wantedMib, retainedMib, directory.toFile().getUsableSpace() / MIB);
+        }
+        return Math.min(
+                wantedMib,
+                RetainedLog.affordableMib(retainedMib, DiskSpace.roomBytes(directory) / MIB));
     }
 
     @Override

@@ -174,7 +174,7 @@ final class Rebuild {
         Dialect dialect = instance.dialect();
         account.run("mkdir", "-m", "700", scratch.data().toString());
         dialect.createSystemTables(scratch.data());
-        environment.processes().start(account, scratch.command(dialect.commonOptions()));
+        environment.processes().startTemporary(account, scratch.command(dialect.commonOptions()));
         instance.await(scratch::connect).close();
         Path copy = dialect.copy(upstream, primary, scratch);
         // Only a complete shutdown makes the copy durable.

@@ -284,10 +284,11 @@ final class Worker {
         }
     }
 
-    /** Adjusts the limit only while the set is serving, so that no election waits for the query. */
+    /**
+     * Adjusts the limit only while the set has a primary, so that no election waits for the query.
+     */
     private void adjustRetainedLog(ReplicaSet set) {
-        if (set.phase() instanceof Phase.Serving
-                && SystemClock.nowMs() - logAdjustedMs >= LOG_ADJUSTMENT_MS) {
+        if (Verifier.hasPrimary(set) && SystemClock.nowMs() - logAdjustedMs >= LOG_ADJUSTMENT_MS) {
             logAdjustedMs = SystemClock.nowMs();
             try {
                 server.adjustRetainedLog();

@@ -164,12 +164,20 @@ record ParameterState(Environment environment, Instance instance) {
         return session.holds("EXISTS (SELECT FROM pg_settings WHERE %s)".formatted(condition));
     }
 
-    /** Implements {@link PostgresqlServer#comparableParameters}. */
+    /**
+     * Implements {@link PostgresqlServer#comparableParameters}. An automatic limit counts as unset.
+     */
     Map<String, String> comparable() throws IOException {
         try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
             return session.rows(VALUES).stream()
                     .filter(row -> !ServerParameters.isReserved(Engine.POSTGRESQL, row.getFirst()))
-                    .collect(Collectors.toMap(List::getFirst, List::getLast));
+                    .collect(
+                            Collectors.toMap(
+                                    List::getFirst,
+                                    row ->
+                                            DiskLimits.isAutomatic(row.getFirst(), row.getLast())
+                                                    ? "-1"
+                                                    : row.getLast()));
         }
     }
 }

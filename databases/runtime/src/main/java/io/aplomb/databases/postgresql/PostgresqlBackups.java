@@ -120,7 +120,7 @@ public final class PostgresqlBackups implements BackupEngine {
 
     /**
      * Returns a backup that is made with pg_basebackup. The WAL is added at the end of the copy,
-     * and a temporary slot keeps it until then, within the {@link SlotLimit}.
+     * and a temporary slot keeps it until then, within the {@link DiskLimits}.
      */
     @Override
     public Dump dump(Path work) throws IOException {
@@ -134,7 +134,7 @@ public final class PostgresqlBackups implements BackupEngine {
         try {
             holder.execute(
                     "SELECT pg_create_physical_replication_slot('%s' || pg_backend_pid(), true, true)"
-                            .formatted(SlotLimit.BACKUP_PREFIX));
+                            .formatted(DiskLimits.BACKUP_PREFIX));
         } catch (IOException failed) {
             holder.close();
             throw failed;

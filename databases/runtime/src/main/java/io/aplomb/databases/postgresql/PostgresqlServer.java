@@ -72,6 +72,7 @@ public final class PostgresqlServer implements DatabaseServer {
     private final Upgrader upgrader;
     private final Access access;
     private final Backlog backlog = new Backlog();
+    private final DiskLimits limits;
 
     // The following four fields are replaced when the set changes its version.
     private volatile Instance instance;
@@ -88,6 +89,7 @@ public final class PostgresqlServer implements DatabaseServer {
         this.primary = new Primary(environment, instance);
         this.probes = new ProbeConnection(instance, environment.processes());
         this.access = new Access(environment);
+        this.limits = new DiskLimits(environment);
         this.upgrader = new PostgresqlUpgrader(environment, () -> this.instance);
     }
 
@@ -498,7 +500,7 @@ public final class PostgresqlServer implements DatabaseServer {
 
     @Override
     public void adjustRetainedLog() throws IOException {
-        new SlotLimit(environment, instance).adjust();
+        limits.adjust(instance);
     }
 
     @Override

@@ -222,7 +222,7 @@ public interface DatabaseServer extends AutoCloseable {
     /** Releases what the server keeps for members that have been removed. */
     default void forgetServers() throws IOException {}
 
-    /** Adapts the {@link RetainedLog} to the copies that are being made. */
+    /** Adapts the {@link RetainedLog} to the copies that are being made, and to the free space. */
     default void adjustRetainedLog() throws IOException {}
 
     /** Fails unless the server accepts some parameters. It changes nothing, and is thread-safe. */

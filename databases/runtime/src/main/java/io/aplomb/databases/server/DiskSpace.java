@@ -20,10 +20,23 @@ public enum DiskSpace {
     public static DiskSpace of(Path directory) {
         long total = directory.toFile().getTotalSpace();
         long free = directory.toFile().getUsableSpace();
-        if (free < Math.min(total / 50, GIB)) {
+        if (free < exhaustedBytes(total)) {
             return EXHAUSTED;
         }
         return free < Math.min(total / 20, 5 * GIB) ? LOW : SUFFICIENT;
+    }
+
+    private static long exhaustedBytes(long totalBytes) {
+        return Math.min(totalBytes / 50, GIB);
+    }
+
+    /**
+     * Returns the bytes that can be written in a directory before its disk is {@link #EXHAUSTED}.
+     * The result is negative beyond that, and 1 PiB if the disk cannot be measured.
+     */
+    public static long roomBytes(Path directory) {
+        long total = directory.toFile().getTotalSpace();
+        return total == 0 ? GIB << 20 : directory.toFile().getUsableSpace() - exhaustedBytes(total);
     }
 
     /** Returns why a server cannot extend its files in a directory, if its disk is the reason. */

@@ -95,12 +95,17 @@ public final class ServerProcesses {
 
     /** Starts the server in the foreground of a new session, and returns at once. */
     public void start(Account account, List<String> program) throws IOException {
+        recordStart();
+        startTemporary(account, program);
+    }
+
+    /** Like {@link #start}, for a server on other data, whose end is not recorded. */
+    public void startTemporary(Account account, List<String> program) throws IOException {
         Files.createDirectories(Objects.requireNonNull(log().getParent()));
         if (Files.isRegularFile(log()) && Files.size(log()) > MAX_LOG_BYTES) {
             Path older = log().resolveSibling(name + ".log.1");
             Files.move(log(), older, StandardCopyOption.REPLACE_EXISTING);
         }
-        recordStart();
         Map<String, String> environment = new HashMap<>(SystemPrograms.ENVIRONMENT);
         environment.put(SET_VARIABLE, name);
         environment.put(MARK_VARIABLE, mark());

@@ -20,6 +20,11 @@ record Info(Map<String, String> fields) {
     /** The share of {@code maxmemory} or {@code maxclients} above which a server has a problem. */
     private static final double FULL_SHARE = 0.9;
 
+    /** With the next limit, this keeps a full disk from causing one rewrite after the other. */
+    private static final long MIN_APPENDED_BYTES = 4 << 20;
+
+    private static final int MIN_GROWTH_DIVISOR = 10;
+
     static Info parse(String text) {
         Map<String, String> fields = new HashMap<>();
         text.lines()
@@ -74,6 +79,23 @@ record Info(Map<String, String> fields) {
     /** Returns whether the append-only file is being replaced, as it is after a full copy. */
     boolean isRewriting() {
         return has("aof_rewrite_in_progress", "1") || has("aof_rewrite_scheduled", "1");
+    }
+
+    /**
+     * Returns whether the append-only file must be compacted before the server would do so, because
+     * its new part has taken half of the room that the next copy leaves. The copy must fit.
+     *
+     * @param roomBytes see {@code DiskSpace.roomBytes}
+     */
+    boolean needsEarlyRewrite(long freeBytes, long roomBytes) {
+        long baseBytes = number("aof_base_size");
+        long appendedBytes = number("aof_current_size") - baseBytes;
+        long copyBytes = Math.min(baseBytes + appendedBytes, number("used_memory_dataset"));
+        return !isRewriting()
+                && !isCopying()
+                && copyBytes < freeBytes
+                && appendedBytes >= Math.max(MIN_APPENDED_BYTES, baseBytes / MIN_GROWTH_DIVISOR)
+                && appendedBytes >= roomBytes - copyBytes;
     }
 
     boolean refusesWrites() {

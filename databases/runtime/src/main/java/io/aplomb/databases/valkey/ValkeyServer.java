@@ -329,6 +329,19 @@ public final class ValkeyServer implements DatabaseServer {
     }
 
     @Override
+    public void adjustRetainedLog() throws IOException {
+        try (ValkeyConnection connection = instance.connect()) {
+            if (connection
+                    .info()
+                    .needsEarlyRewrite(
+                            instance.data().path().toFile().getUsableSpace(),
+                            DiskSpace.roomBytes(instance.data().path()))) {
+                connection.call("BGREWRITEAOF");
+            }
+        }
+    }
+
+    @Override
     public boolean lacksData() {
         return instance.data().isGone();
     }

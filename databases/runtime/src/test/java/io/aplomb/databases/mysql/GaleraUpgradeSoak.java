@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The upgrade of the system tables, on two real Galera servers on loopback addresses. */
+/**
+ * The upgrade of the system tables and a verification, on two real Galera servers on loopback
+ * addresses.
+ */
 @SystemTest
 @Timeout(600)
 final class GaleraUpgradeSoak {
@@ -80,6 +83,11 @@ final class GaleraUpgradeSoak {
             each.kill();
             each.server().close();
         }
+    }
+
+    @Test
+    void verification_findsTheDifferencesAndNotTheWrites() throws Exception {
+        new VerificationScenario(nodes.getFirst(), nodes.getLast()).run();
     }
 
     @Test

@@ -28,14 +28,15 @@ record VerificationScenario(TestNode primary, TestNode replica) {
         }
     }
 
-    private static void createTables(Session writer) throws IOException {
+    private void createTables(Session writer) throws IOException {
         writer.execute(
                 "CREATE DATABASE v",
                 "USE v",
                 "CREATE TABLE busy (id INT PRIMARY KEY, n INT, f FLOAT, b BLOB, t TIMESTAMP NULL, g INT AS (n + 1))",
                 "CREATE TABLE `odd \"name` (e ENUM('z', 'a'), s VARCHAR(9) CHARSET latin1, d DATETIME(3), v TEXT, PRIMARY KEY (e, s, d))",
                 "CREATE TABLE keyless (n INT, v TEXT)",
-                "CREATE TABLE plain (id BINARY(2) NOT NULL UNIQUE, v TEXT) ENGINE = MyISAM",
+                "CREATE TABLE plain (id BINARY(2) NOT NULL UNIQUE, v TEXT) ENGINE = "
+                        + (primary.set().isGalera() ? "InnoDB" : "MyISAM"),
                 "CREATE TABLE flag (id INT PRIMARY KEY)",
                 "CREATE TABLE extended (id INT PRIMARY KEY)",
                 "CREATE TABLE lost (id INT PRIMARY KEY)",
@@ -99,6 +100,7 @@ record VerificationScenario(TestNode primary, TestNode replica) {
         try (Session session = replica.administrator()) {
             boolean strict = !session.rows("SHOW VARIABLES LIKE 'super_read_only'").isEmpty();
             session.execute(strict ? "SET GLOBAL super_read_only = OFF" : "DO 1");
+            session.execute(replica.set().isGalera() ? "SET wsrep_on = OFF" : "DO 1");
             session.executeUnlogged(statements);
             session.execute(strict ? "SET GLOBAL super_read_only = ON" : "DO 1");
         }

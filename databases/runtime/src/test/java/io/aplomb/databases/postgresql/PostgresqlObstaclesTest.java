@@ -262,6 +262,7 @@ final class PostgresqlObstaclesTest {
             assertThat(primary.query(slots.formatted("backup_copy"))).isEqualTo("1");
         }
         adjustLimit("= '16MB'");
+        assertThat(primary.query("SHOW temp_file_limit")).matches("\\d+kB");
 
         Member joining =
                 new Member(

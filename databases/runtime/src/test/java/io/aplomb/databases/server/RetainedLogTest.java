@@ -15,4 +15,11 @@ class RetainedLogTest {
     void duringCopy_onASmallDisk_isTheUsualLimit() {
         assertThat(RetainedLog.duringCopyMib(4_000, 1_000, 500)).isEqualTo(4_000);
     }
+
+    @Test
+    void affordable_isHalfOfTheRoom_howeverMuchTheLogHasTaken() {
+        assertThat(RetainedLog.affordableMib(0, 540)).isEqualTo(270);
+        assertThat(RetainedLog.affordableMib(690, -150)).isEqualTo(270);
+        assertThat(RetainedLog.affordableMib(10, -150)).isEqualTo(16);
+    }
 }
