@@ -35,6 +35,8 @@ public record Verification(List<Server> servers) {
         DIFFERS,
         /** The server has found a wrong checksum or a corrupt index in its own files. */
         DAMAGED,
+        /** The table differs, and a clone would not make it equal for long. */
+        DIFFERS_UNPROTECTED,
         /** The table was not compared or checked completely. */
         NOT_COMPARED,
         /** The table or the check does not apply, as with a table that is not replicated. */
@@ -47,7 +49,7 @@ public record Verification(List<Server> servers) {
      * @param table its qualified name; empty if the finding concerns the whole server
      */
     public record Finding(Kind kind, String table, String detail) {
-        /** Returns whether the server is known to have wrong data. */
+        /** Returns whether the server has wrong data that a clone would replace. */
         public boolean isFault() {
             return kind == Kind.DIFFERS || kind == Kind.DAMAGED;
         }
@@ -55,7 +57,7 @@ public record Verification(List<Server> servers) {
         private String text() {
             String label =
                     switch (kind) {
-                        case DIFFERS -> "DIFFERS";
+                        case DIFFERS, DIFFERS_UNPROTECTED -> "DIFFERS";
                         case DAMAGED -> "DAMAGED";
                         case NOT_COMPARED -> "not compared";
                         case EXCLUDED -> "left out";
@@ -110,10 +112,15 @@ public record Verification(List<Server> servers) {
 
         /** Returns the result for this server alone. */
         public Verdict verdict() {
-            if (findings.stream().anyMatch(Finding::isFault)) {
+            if (hasFault() || !of(Kind.DIFFERS_UNPROTECTED).isEmpty()) {
                 return Verdict.DIFFERENT;
             }
             return of(Kind.NOT_COMPARED).isEmpty() ? Verdict.EQUAL : Verdict.INCOMPLETE;
+        }
+
+        /** Returns whether the server must not count as a copy. */
+        boolean hasFault() {
+            return findings.stream().anyMatch(Finding::isFault);
         }
 
         /** Returns the findings of one kind. */
@@ -134,7 +141,7 @@ public record Verification(List<Server> servers) {
         }
 
         private String state() {
-            if (!of(Kind.DIFFERS).isEmpty()) {
+            if (!of(Kind.DIFFERS).isEmpty() || !of(Kind.DIFFERS_UNPROTECTED).isEmpty()) {
                 return "differs from " + primary;
             }
             if (!of(Kind.DAMAGED).isEmpty()) {
@@ -194,7 +201,7 @@ public record Verification(List<Server> servers) {
             lines.add("There is no replica to compare.");
         }
         for (Server server : servers) {
-            if (server.verdict() == Verdict.DIFFERENT) {
+            if (server.hasFault()) {
                 lines.add(advice(set, server));
             }
         }

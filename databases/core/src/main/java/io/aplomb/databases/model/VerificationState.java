@@ -141,8 +141,7 @@ public record VerificationState(String identity, Verification last, Map<String, 
      * fault is to be compared soon.
      */
     public VerificationState withClone(String node, ReplicaSet set, long nowMs) {
-        boolean faulty =
-                last.find(node).filter(each -> each.verdict() == Verdict.DIFFERENT).isPresent();
+        boolean faulty = last.find(node).filter(Server::hasFault).isPresent();
         return new VerificationState(identity, replaced(unknown(node, set)), requests)
                 .withRequests(faulty ? List.of(node) : List.of(), nowMs);
     }
@@ -170,7 +169,7 @@ public record VerificationState(String identity, Verification last, Map<String, 
 
     /** Returns the problem of a node whose data is known to be wrong, or an empty text. */
     public String problem(String node, ReplicaSet set) {
-        Optional<Server> found = last.find(node).filter(it -> it.verdict() == Verdict.DIFFERENT);
+        Optional<Server> found = last.find(node).filter(Server::hasFault);
         if (found.isEmpty()) {
             return "";
         }

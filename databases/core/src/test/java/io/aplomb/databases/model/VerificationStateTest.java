@@ -87,6 +87,16 @@ final class VerificationStateTest {
     }
 
     @Test
+    void difference_thatACloneWouldNotRemove_isReportedButDoesNotPreventAFailover() {
+        VerificationState state =
+                with(equal, "b", new Finding(Kind.DIFFERS_UNPROTECTED, "app.m", "rows differ"));
+
+        assertThat(state.last().verdict()).isEqualTo(Verdict.DIFFERENT);
+        assertThat(state.summary()).contains("b differs from a");
+        assertThat(state.problem("b", set)).isEmpty();
+    }
+
+    @Test
     void results_ofOtherData_areIgnored() {
         ReplicaSet other = set.withIdentity("restored");
 

@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.TableNames;
 import java.io.IOException;
@@ -42,6 +43,7 @@ final class MysqlContents implements Contents {
     /** Separates the definition of the key and two of its values, in a cursor or a range. */
     private static final String SEPARATOR = "/";
 
+    private final Engine engine;
     private final YieldingSession reader;
     private final YieldingSession holder;
 
@@ -51,6 +53,7 @@ final class MysqlContents implements Contents {
     private String heldTable = "";
 
     MysqlContents(Instance instance) {
+        this.engine = instance.environment().settings().engine();
         this.reader = new YieldingSession(instance);
         this.holder = new YieldingSession(instance);
     }
@@ -70,9 +73,21 @@ final class MysqlContents implements Contents {
                                     TableLayout.columns(
                                             columns.getOrDefault(name(row), List.of()))),
                             row.number("b"),
-                            indirect ? "a %s table stores no rows".formatted(row.get("e")) : ""));
+                            indirect ? "a %s table stores no rows".formatted(row.get("e")) : "",
+                            weakness(row.get("e"))));
         }
         return tables;
+    }
+
+    /**
+     * A restart empties a MEMORY table. Galera replicates only InnoDB, and MySQL clones only that.
+     */
+    private String weakness(String storageEngine) {
+        boolean cloned = engine.isMariadb() && !engine.isGroup() && !storageEngine.equals("MEMORY");
+        return cloned || storageEngine.equals("InnoDB")
+                ? ""
+                : "a clone does not keep a %s table equal, so convert it to InnoDB"
+                        .formatted(storageEngine);
     }
 
     private static String name(Session.Row row) {

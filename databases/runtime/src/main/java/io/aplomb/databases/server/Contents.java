@@ -26,8 +26,15 @@ public interface Contents extends AutoCloseable {
      * @param definition the digest of the row {@link #DEFINITION}
      * @param sizeBytes an estimate
      * @param exclusion why its rows are not compared, or empty
+     * @param weakness why neither replication nor a clone keeps its rows equal, or empty
      */
-    record Table(String name, String definition, long sizeBytes, String exclusion) {}
+    record Table(
+            String name, String definition, long sizeBytes, String exclusion, String weakness) {
+        /** Describes a table that is replicated and cloned like any other. */
+        public Table(String name, String definition, long sizeBytes, String exclusion) {
+            this(name, definition, sizeBytes, exclusion, "");
+        }
+    }
 
     /**
      * A part of a table that is read at once.

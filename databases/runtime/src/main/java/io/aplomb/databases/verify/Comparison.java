@@ -163,16 +163,19 @@ public final class Comparison {
                         table != null
                                 && copy != null
                                 && table.definition().equals(copy.definition());
-                verifyTable(name, new TableComparison(servers, name, agree));
+                verifyTable(
+                        name,
+                        new TableComparison(servers, name, agree),
+                        agree && table != null ? table.weakness() : "");
             }
         }
     }
 
-    private void verifyTable(String name, TableComparison comparison)
+    private void verifyTable(String name, TableComparison comparison, String weakness)
             throws IOException, InterruptedException {
         work = name;
         try {
-            if (isPrimary() || isEqual(name, comparison)) {
+            if (isPrimary() || isEqual(name, comparison, weakness)) {
                 record(retry(() -> "", () -> own.contents().checkTable(name)));
             }
             failedTables = 0;
@@ -193,7 +196,7 @@ public final class Comparison {
                 && damage.node().equals(own.node());
     }
 
-    private boolean isEqual(String name, TableComparison comparison)
+    private boolean isEqual(String name, TableComparison comparison, String weakness)
             throws IOException, InterruptedException {
         Optional<String> difference =
                 retry(
@@ -206,7 +209,13 @@ public final class Comparison {
                             }
                         });
         if (difference.isPresent()) {
-            findings.add(new Finding(Kind.DIFFERS, name, difference.get()));
+            findings.add(
+                    weakness.isEmpty()
+                            ? new Finding(Kind.DIFFERS, name, difference.get())
+                            : new Finding(
+                                    Kind.DIFFERS_UNPROTECTED,
+                                    name,
+                                    difference.get() + "; " + weakness));
             return false;
         }
         equalTables++;

@@ -37,6 +37,7 @@ record VerificationScenario(TestNode primary, TestNode replica) {
                 "CREATE TABLE keyless (n INT, v TEXT)",
                 "CREATE TABLE plain (id BINARY(2) NOT NULL UNIQUE, v TEXT) ENGINE = "
                         + (primary.set().isGalera() ? "InnoDB" : "MyISAM"),
+                "CREATE TABLE brief (id INT PRIMARY KEY) ENGINE = MEMORY",
                 "CREATE TABLE flag (id INT PRIMARY KEY)",
                 "CREATE TABLE extended (id INT PRIMARY KEY)",
                 "CREATE TABLE lost (id INT PRIMARY KEY)",
@@ -70,6 +71,7 @@ record VerificationScenario(TestNode primary, TestNode replica) {
                 Comparisons.compare(primary.server()::contents, replica.server()::contents);
         return Comparisons.findings(result).stream()
                 .filter(each -> !each.startsWith("NOT_COMPARED v.passing"))
+                .map(each -> each.split(";", 2)[0])
                 .toList();
     }
 
@@ -81,6 +83,7 @@ record VerificationScenario(TestNode primary, TestNode replica) {
                 "DELETE FROM v.keyless WHERE n = 7 AND v = 'same' LIMIT 2",
                 "DELETE FROM v.plain WHERE id = X'0200'",
                 "INSERT INTO v.extended VALUES (1)",
+                "INSERT INTO v.brief VALUES (1)",
                 "DROP TABLE v.lost",
                 "ALTER TABLE v.altered ADD c INT",
                 "CREATE TABLE v.surplus (id INT)");
@@ -89,7 +92,10 @@ record VerificationScenario(TestNode primary, TestNode replica) {
                         "DIFFERS v.busy: a row differs",
                         "DIFFERS v.\"odd \"\"name\": a row differs",
                         "DIFFERS v.keyless: rows differ",
-                        "DIFFERS v.plain: the replica lacks a row",
+                        primary.settings().engine().isMariadb()
+                                ? "DIFFERS v.plain: the replica lacks a row"
+                                : "DIFFERS_UNPROTECTED v.plain: the replica lacks a row",
+                        "DIFFERS_UNPROTECTED v.brief: rows differ",
                         "DIFFERS v.extended: only the replica has a row",
                         "DIFFERS v.lost: the replica lacks the table",
                         "DIFFERS v.altered: its columns differ",

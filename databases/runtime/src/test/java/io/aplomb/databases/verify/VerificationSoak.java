@@ -60,8 +60,18 @@ final class VerificationSoak {
                             "--socket=" + directory + "/n2/data/mysqld.sock",
                             "--execute=SET sql_log_bin = 0; UPDATE app.big SET n = -1 WHERE id = 0");
                 }
+                // An update could use the space that is free in the page, and so send all of it
+                // again.
+                Comparisons.Write write =
+                        engine.isPostgresql()
+                                ? _ ->
+                                        execute(
+                                                client,
+                                                "INSERT INTO locks VALUES (1)",
+                                                "DELETE FROM locks")
+                                : count -> write(client, count);
                 Comparisons.duringWrites(
-                        count -> write(client, count),
+                        write,
                         () ->
                                 assertThat(
                                                 Comparisons.compare(

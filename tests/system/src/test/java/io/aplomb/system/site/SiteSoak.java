@@ -63,6 +63,15 @@ class SiteSoak {
         }
     }
 
+    @Test
+    void standby_duringWrites_isComparedWithThePrimaryOfTheActiveSite() throws Exception {
+        writes.awaitWrites(true);
+
+        assertThat(lab.run("b1", "db verify progres")).contains("b1 is equal to a1");
+        assertThat(lab.run("a3", "db verify progres")).contains("a2 is equal to a1");
+        assertThat(lab.run("b1", "db status progres")).contains("b1 is equal to a1");
+    }
+
     /** Storage scenario 16. */
     @Test
     void plannedMoves_loseNothing_whateverInterruptsThem() throws Exception {
