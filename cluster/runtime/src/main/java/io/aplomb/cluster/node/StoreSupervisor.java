@@ -95,6 +95,7 @@ final class StoreSupervisor implements AutoCloseable {
 
     private volatile boolean removed;
     private volatile boolean diskFailed;
+    private volatile CompletableFuture<?> reserving = CompletableFuture.completedFuture(true);
     private boolean mustContinueAlone; // guarded by replacing
 
     private record Opened(Store store, Replica replica) {}
@@ -272,7 +273,7 @@ final class StoreSupervisor implements AutoCloseable {
                 pause = monitor.pause();
                 reopenDelay = hasLeaderContact() ? FIRST_REOPEN_DELAY : reopenDelay;
                 saveConfiguration();
-                localStore.adjustReserve();
+                adjustReserve();
             }
         }
     }
@@ -297,6 +298,15 @@ final class StoreSupervisor implements AutoCloseable {
     private synchronized void saveConfiguration() {
         if (state.takeReconfigured()) {
             store().takeSnapshot();
+        }
+    }
+
+    /** Uses another thread, because a disk that hangs must not stop the supervision. */
+    private synchronized void adjustReserve() {
+        if (closed.getCount() > 0 && reserving.isDone()) {
+            reserving =
+                    CompletableFuture.runAsync(
+                            localStore::adjustReserve, Thread::startVirtualThread);
         }
     }
 
@@ -369,6 +379,7 @@ final class StoreSupervisor implements AutoCloseable {
                     () -> {
                         store.handOverLeadership();
                         saveConfiguration();
+                        reserving.handle((_, _) -> true).join();
                         store.close();
                     };
             closeStore(closing);
