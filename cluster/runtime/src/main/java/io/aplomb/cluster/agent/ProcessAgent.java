@@ -268,6 +268,9 @@ final class ProcessAgent implements ResourceAgent {
                     "{}: {}",
                     call.resource(),
                     ended ? "ended" : "did not exit in time, killing it");
+            if (!ended) {
+                new ForcedStop(paths, call.resource()).mark();
+            }
         }
         if (!killRemaining(record, targets)) {
             return Failure.error("some processes could not be killed");

@@ -149,6 +149,7 @@ class ProcessAgentTest {
         OperationResult stopped = fixture.next();
         assertThat(stopped.succeeded()).as(stopped.toString()).isTrue();
         assertThat(MarkedProcesses.of(fixture.paths(), "p")).isEmpty();
+        assertThat(new ForcedStop(fixture.paths(), "p").consume()).isTrue();
     }
 
     /**
@@ -200,6 +201,7 @@ class ProcessAgentTest {
                 Map.of("command", "bin/tail -f /dev/null", "directory", "/usr");
         assertThat(run("start", parameters).succeeded()).isTrue();
         assertThat(run("stop", parameters).succeeded()).isTrue();
+        assertThat(new ForcedStop(fixture.paths(), "p").consume()).isFalse();
     }
 
     @Test

@@ -252,6 +252,34 @@ public record NetworkPolicy(
                 union(fileServers, next.fileServers));
     }
 
+    /** Returns a copy that has the firewall and the encryption on if another policy has. */
+    public NetworkPolicy protectedLike(NetworkPolicy other) {
+        Encryption stage = other.encryption == Encryption.ON ? Encryption.ON : encryption;
+        return new NetworkPolicy(
+                firewall || other.firewall, stage, machines, trusted, ports, fileServers);
+    }
+
+    /**
+     * Returns a copy that also closes the ports of another policy, and admits no further sender.
+     */
+    public NetworkPolicy closing(NetworkPolicy other) {
+        Map<String, List<InternalPort>> closed = new HashMap<>(other.ports);
+        closed.replaceAll(
+                (_, all) ->
+                        all.stream()
+                                .map(
+                                        port ->
+                                                new InternalPort(
+                                                        port.protocol(),
+                                                        port.first(),
+                                                        port.last(),
+                                                        List.of()))
+                                .toList());
+        return extendedBy(
+                new NetworkPolicy(
+                        firewall, encryption, machines, trusted, closed, other.fileServers));
+    }
+
     /** Returns a copy in which some ports of some machines are not internal. */
     public NetworkPolicy opening(List<String> on, List<Integer> numbers) {
         Map<String, List<InternalPort>> left = new HashMap<>(ports);

@@ -35,6 +35,15 @@ public sealed interface Operation {
         return equals(earlier);
     }
 
+    /** Returns whether what it has created cannot get other settings. */
+    default boolean isFixed() {
+        return this instanceof InValkey it
+                ? it.operation().isFixed()
+                : this instanceof CreateSet
+                        || this instanceof CreateVolume
+                        || this instanceof CreateDestination;
+    }
+
     /** Returns whether it can be undone without a loss of data. */
     default boolean isReversible() {
         return false;

@@ -31,9 +31,6 @@ record Resources(Platform platform, LocalFiles files) {
     /** After this time a failure is forgotten, so an instance whose start failed is tried again. */
     private static final String RETRY = "failure-timeout=15s";
 
-    /** The time that an instance gets to end its work, after which it is killed. */
-    private static final String STOP = "stop interval=0s timeout=60s";
-
     /** Half of this time is for a run in progress to end by itself. */
     private static final int JOB_STOP_S = 60;
 
@@ -272,14 +269,18 @@ record Resources(Platform platform, LocalFiles files) {
                         "aplomb:Process",
                         call(application, machines, !worker.single())
                                 .shell(source, worker.command()));
-        // The agent kills a program after three quarters of the timeout.
-        int stopS = Math.ceilDiv(worker.stopTimeoutS() * 4, 3);
+
         return background(
                 application,
                 worker.single() ? source : source + "." + machines.getFirst(),
                 agent,
                 machines,
-                stopS);
+                stopS(worker.stopTimeoutS()));
+    }
+
+    /** Returns the timeout of a stop. The agent kills a program after three quarters of it. */
+    private static int stopS(int graceS) {
+        return Math.ceilDiv(graceS * 4, 3);
     }
 
     private Script job(Application application, Deployment.Job job) {
@@ -404,8 +405,11 @@ record Resources(Platform platform, LocalFiles files) {
         command.addAll(agent);
         command.addAll(
                 Script.split(
-                        "op monitor interval=5s timeout=20s start interval=0s timeout=%ds %s meta %s"
-                                .formatted(application.startTimeoutS(), STOP, RETRY)));
+                        "op monitor interval=5s timeout=20s start interval=0s timeout=%ds stop interval=0s timeout=%ds meta %s"
+                                .formatted(
+                                        application.startTimeoutS(),
+                                        stopS(application.stopTimeoutS()),
+                                        RETRY)));
         command.add(Instance.APPLICATION + "=" + application.name());
         application.database().ifPresent(name -> command.add(Instance.DATABASE + "=" + name));
         application.routing().host().ifPresent(name -> command.add(Instance.HOST + "=" + name));

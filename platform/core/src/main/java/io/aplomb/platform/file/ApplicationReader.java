@@ -68,6 +68,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 tcp,
                 new RoutingReader(yaml, value).read(path, port, instances),
                 value.count("start-timeout", 120),
+                value.count("stop-timeout", 45),
                 new DeploymentReader(yaml, value).read(port));
     }
 

@@ -425,7 +425,11 @@ final class Grammar {
                     optional(
                             "start-timeout",
                             new Count(1, 3600),
-                            "The seconds in which a new instance must become healthy. Default: 120."));
+                            "The seconds in which a new instance must become healthy. Default: 120."),
+                    optional(
+                            "stop-timeout",
+                            new Count(10, 90),
+                            "The seconds between SIGTERM and SIGKILL. Default: 45."));
 
     private static final Section DATABASE =
             new Section(

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param instances the number of instances on each machine
  * @param single whether the cluster runs only one instance, on any of its machines
  * @param startTimeoutS the time in which a new instance must pass its health check
+ * @param stopTimeoutS the time between the signal that stops an instance and SIGKILL
  */
 public record Application(
         String name,
@@ -31,6 +32,7 @@ public record Application(
         List<TcpPort> tcp,
         Routing routing,
         int startTimeoutS,
+        int stopTimeoutS,
         Deployment deployment) {
     /** Copies the lists. */
     public Application {
@@ -160,6 +162,7 @@ public record Application(
                 tcp,
                 routing,
                 startTimeoutS,
+                stopTimeoutS,
                 parts);
     }
 }

@@ -157,13 +157,18 @@ public sealed interface ClusterChange {
     /**
      * Commits the difference between two configurations at once, and preserves concurrent changes.
      *
-     * @param waitS the longest wait for the actions that follow
+     * @param waitS the longest wait for the actions that follow, or 0 for none
      */
     record Push(Element before, Element after, int waitS) implements ClusterChange {
         @Override
         public List<List<String>> commands() {
-            return command(
-                    "cluster", "cib-push", "platform", "diff-against=before", "--wait=" + waitS);
+            List<String> arguments =
+                    new ArrayList<>(
+                            List.of("cluster", "cib-push", "platform", "diff-against=before"));
+            if (waitS > 0) {
+                arguments.add("--wait=" + waitS);
+            }
+            return List.of(arguments);
         }
 
         @Override

@@ -22,7 +22,14 @@ record DeploymentSteps(Draft draft) {
                     .forEach(machine -> draft.changes.add(new Step.RunBuild(machine, build)));
         }
         if (Health.isActive(draft.observed.snapshot())) {
-            draft.desired.releases().forEach(draft::perform);
+            for (Operation.RunRelease release : draft.desired.releases()) {
+                String machine =
+                        draft.machinesOf(release.task().application()).stream()
+                                .filter(name -> !draft.isOffline(name))
+                                .findFirst()
+                                .orElse(release.machine());
+                draft.perform(new Operation.RunRelease(machine, release.task()));
+            }
         }
     }
 
@@ -38,7 +45,8 @@ record DeploymentSteps(Draft draft) {
         List<Background> changed = new ArrayList<>();
         for (Background each : draft.desired.background()) {
             Optional<Definition> known = Definition.find(draft.observed.cib(), each.id());
-            if (known.equals(Optional.of(each.definition()))) {
+            if (known.equals(Optional.of(each.definition()))
+                    && !(active && draft.observed.unfinished().concerns(each.id()))) {
                 continue;
             }
             if (Definition.isHeld(draft.observed.cib(), each.id())) {
@@ -50,7 +58,9 @@ record DeploymentSteps(Draft draft) {
             draft.define(
                     each.id(),
                     active || known.isPresent() ? each.definition() : each.definition().disabled());
-            changed.add(each);
+            if (!each.definition().machines().stream().allMatch(draft::isAway)) {
+                changed.add(each);
+            }
         }
         if (active && !changed.isEmpty()) {
             draft.changes.add(new Step.Watch(changed));

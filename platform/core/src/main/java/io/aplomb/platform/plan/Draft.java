@@ -58,6 +58,24 @@ final class Draft {
         this.observed = initial.without(lost);
     }
 
+    /** Returns whether a machine is offline, and stays a member. */
+    boolean isOffline(String machine) {
+        return Backlog.isOffline(observed.snapshot(), machine) && !lost.contains(machine);
+    }
+
+    /** Returns whether a machine cannot run an application while this plan is carried out. */
+    boolean isAway(String machine) {
+        return Backlog.isAway(observed.snapshot(), observed.cib(), machine)
+                && !lost.contains(machine);
+    }
+
+    List<String> machinesOf(String application) {
+        return desired.platform().applications().stream()
+                .filter(each -> each.name().equals(application))
+                .flatMap(each -> each.on().stream())
+                .toList();
+    }
+
     /** Asks for a confirmation, unless the plan has one of that name. */
     void confirm(String name, String consequence) {
         if (confirmations.stream().noneMatch(each -> each.name().equals(name))) {
@@ -75,7 +93,7 @@ final class Draft {
             if (done && operation.repeats(earlier)) {
                 return false;
             }
-            if (done && !CommandLines.settings(operation).isEmpty()) {
+            if (done && operation.isFixed()) {
                 obstacles.add(
                         "the %s was created with '%s', which cannot be changed to '%s'"
                                 .formatted(
@@ -152,7 +170,7 @@ final class Draft {
                 : operation;
     }
 
-    /** Adds the step that installs a definition, unless the cluster has it. */
+    /** Adds the step that installs a definition, unless the cluster has it and has checked it. */
     void define(String what, Definition definition) {
         defining(what, definition).ifPresent(changes::add);
     }
@@ -163,6 +181,7 @@ final class Draft {
                 Optional.ofNullable(defined.put(definition.id(), definition))
                         .or(() -> Definition.find(observed.cib(), definition.id()));
         return known.equals(Optional.of(definition))
+                        && !observed.unfinished().concerns(definition.id())
                 ? Optional.empty()
                 : Optional.of(new Step.Define(what, known, definition));
     }

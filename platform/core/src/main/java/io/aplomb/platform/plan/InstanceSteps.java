@@ -38,21 +38,40 @@ final class InstanceSteps {
      * Plans the start of new instances and the replacement of changed ones. An interrupted change
      * is finished first, because its instance may be out of service. Of the others, those that do
      * not serve are replaced first, because that takes no capacity away. But the file servers
-     * precede all, because a new instance refers to their new files.
+     * precede all, because a new instance refers to their new files. An instance whose machine is
+     * away comes last, because it cannot be checked.
      */
     void startAndReplace() {
         List<Instance> instances = draft.desired.instances();
         List<Instance> kept =
                 instances.stream().filter(each -> known.containsKey(each.id())).toList();
-        kept.stream().filter(this::isPending).forEach(this::replace);
+        kept.stream().filter(this::isInterrupted).forEach(this::replace);
         instances.stream().filter(each -> !known.containsKey(each.id())).forEach(this::start);
         kept.stream()
-                .filter(each -> !isPending(each))
+                .filter(each -> !isInterrupted(each))
                 .sorted(
                         Comparator.comparing((Instance instance) -> !instance.isFileServer())
+                                .thenComparing(this::isAway)
+                                .thenComparing(each -> !isUnchecked(each))
                                 .thenComparing(
                                         each -> Health.isServing(draft.observed.snapshot(), each)))
                 .forEach(this::replace);
+    }
+
+    private boolean isInterrupted(Instance instance) {
+        return isPending(instance) && !isAway(instance);
+    }
+
+    private boolean isAway(Instance instance) {
+        return draft.isAway(instance.machine());
+    }
+
+    /**
+     * Returns whether an unfinished run has changed an instance, whose errors are yet to be
+     * compared.
+     */
+    private boolean isUnchecked(Instance instance) {
+        return draft.observed.unfinished().concerns(instance.id());
     }
 
     private boolean isPending(Instance instance) {
@@ -127,6 +146,9 @@ final class InstanceSteps {
         Instance old = Objects.requireNonNull(known.get(wanted.id()));
         Instance instance = wanted.replacing(old);
         if (old.equals(instance) && !isPending(instance)) {
+            if (running && isUnchecked(instance)) {
+                compareErrors(instance);
+            }
             return;
         }
         if (Definition.isHeld(draft.observed.cib(), instance.id())) {
@@ -136,10 +158,33 @@ final class InstanceSteps {
         }
         if (running) {
             draft.changes.add(new Step.Replace(old, instance));
+            noteLastInstance(instance);
             compareErrors(instance);
         } else {
             draft.define(instance.id(), instance.definition());
         }
+    }
+
+    private void noteLastInstance(Instance instance) {
+        List<Instance> peers = peers(instance);
+        if (!instance.isFileServer()
+                && !isAway(instance)
+                && !peers.isEmpty()
+                && peers.stream().allMatch(this::isAway)) {
+            draft.notes.add(
+                    "%s is the only instance of %s that serves, so requests wait for up to 10 s while it restarts"
+                            .formatted(instance.id(), instance.application()));
+        }
+    }
+
+    private List<Instance> peers(Instance instance) {
+        return known.values().stream()
+                .filter(
+                        each ->
+                                each.application().equals(instance.application())
+                                        && !each.isFileServer()
+                                        && !each.id().equals(instance.id()))
+                .toList();
     }
 
     private void compareErrors(Instance instance) {
@@ -149,17 +194,15 @@ final class InstanceSteps {
                                 each ->
                                         each.name().equals(instance.application())
                                                 && each.routing().compareErrors());
-        if (!wanted || instance.isFileServer() || !compared.add(instance.application())) {
+        if (!wanted
+                || instance.isFileServer()
+                || isAway(instance)
+                || !compared.add(instance.application())) {
             return;
         }
         List<Instance> others =
-                known.values().stream()
-                        .filter(
-                                each ->
-                                        each.application().equals(instance.application())
-                                                && !each.isFileServer()
-                                                && !each.id().equals(instance.id())
-                                                && !draft.desired.instances().contains(each))
+                peers(instance).stream()
+                        .filter(each -> !isAway(each) && !draft.desired.instances().contains(each))
                         .toList();
         if (!others.isEmpty()) {
             draft.changes.add(new Step.CompareErrors(instance, others));

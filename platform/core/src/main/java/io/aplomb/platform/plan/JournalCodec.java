@@ -23,14 +23,17 @@ public final class JournalCodec {
 
     /** Encodes a journal. */
     public static ByteString encode(Journal journal) {
+        return write(journal).toByteString();
+    }
+
+    static JournalProto.Journal write(Journal journal) {
         return JournalProto.Journal.newBuilder()
                 .addAllEntries(
                         journal.entries().values().stream()
                                 .map(each -> write(each.operation()).setDone(each.done()).build())
                                 .toList())
                 .addAllPendingInstances(journal.pendingInstances())
-                .build()
-                .toByteString();
+                .build();
     }
 
     /**
@@ -40,19 +43,22 @@ public final class JournalCodec {
      */
     public static Journal decode(ByteString bytes) {
         try {
-            JournalProto.Journal stored = JournalProto.Journal.parseFrom(bytes);
-            Journal journal = new Journal(Map.of(), Set.copyOf(stored.getPendingInstancesList()));
-            for (JournalProto.Entry each : stored.getEntriesList()) {
-                Operation operation = read(each);
-                journal = operation == null ? journal : journal.with(operation, each.getDone());
-            }
-            return journal;
+            return read(JournalProto.Journal.parseFrom(bytes));
         } catch (InvalidProtocolBufferException damaged) {
             throw new IllegalArgumentException("not the journal of a platform", damaged);
         }
     }
 
-    private static JournalProto.Entry.Builder write(Operation operation) {
+    static Journal read(JournalProto.Journal stored) {
+        Journal journal = new Journal(Map.of(), Set.copyOf(stored.getPendingInstancesList()));
+        for (JournalProto.Entry each : stored.getEntriesList()) {
+            Operation operation = read(each);
+            journal = operation == null ? journal : journal.with(operation, each.getDone());
+        }
+        return journal;
+    }
+
+    static JournalProto.Entry.Builder write(Operation operation) {
         JournalProto.Entry.Builder out = JournalProto.Entry.newBuilder();
         return switch (operation) {
             case Operation.CreateSet it -> out.setCreateSet(write(it.spec()).setCopy(it.copy()));
@@ -195,7 +201,7 @@ public final class JournalCodec {
         };
     }
 
-    private static @Nullable Operation read(JournalProto.Entry it) {
+    static @Nullable Operation read(JournalProto.Entry it) {
         return switch (it.getOperationCase()) {
             case CREATE_SET -> read(it.getCreateSet());
             case IN_VALKEY -> read(it.getInValkey());

@@ -96,7 +96,7 @@ record MachineSteps(Draft draft) {
     /**
      * Adds the obstacles and notes about the machines.
      *
-     * @param changing whether the plan has steps, which need every machine
+     * @param changing whether the plan has steps, for which each machine must be online or offline
      */
     void check(boolean changing) {
         Observed observed = draft.observed;
@@ -144,7 +144,9 @@ record MachineSteps(Draft draft) {
             draft.obstacles.add(
                     "%s has the address %s in the cluster, and %s in the file"
                             .formatted(name, machine.address(), platform().address(name)));
-        } else if (changing && (machine == null || node.state() != NodeState.ONLINE)) {
+        } else if (changing
+                && !draft.isOffline(name)
+                && (machine == null || node.state() != NodeState.ONLINE)) {
             draft.obstacles.add(
                     "%1$s is %2$s; bring it back, remove it from the file, or run: aplomb machine replace %1$s"
                             .formatted(
@@ -187,7 +189,8 @@ record MachineSteps(Draft draft) {
         }
         lacking.forEach(
                 (machine, what) -> {
-                    if (draft.observed.machines().containsKey(machine)) {
+                    if (draft.observed.machines().containsKey(machine)
+                            && !draft.isOffline(machine)) {
                         draft.obstacles.add(
                                 "%s lacks %s".formatted(machine, String.join(", ", what)));
                     } else {

@@ -47,6 +47,12 @@ final class NetworkSteps {
 
     /** Adds the steps that precede all other changes. */
     void begin() {
+        repeatInterrupted();
+        if (!wanted.firewall() && current.filter(NetworkPolicy::firewall).isPresent()) {
+            draft.confirm(
+                    "firewall",
+                    "every host that reaches the machines can connect to the instances, the database and the metrics");
+        }
         boolean closes = wanted.firewall() && current.filter(NetworkPolicy::firewall).isEmpty();
         if (closes && !Instance.all(draft.observed.cib()).isEmpty()) {
             draft.confirm(
@@ -62,6 +68,22 @@ final class NetworkSteps {
                     .ifPresent(draft.changes::add);
             change("encrypt the traffic between the machines", extended().with(Encryption.ON))
                     .ifPresent(draft.changes::add);
+        }
+    }
+
+    /** The machines may have failed to enforce a policy that an interrupted run has committed. */
+    private void repeatInterrupted() {
+        List<Step> inverses = draft.observed.unfinished().inverses();
+        if (!inverses.isEmpty()
+                && inverses.getLast() instanceof Step.ConfigureNetwork last
+                && last.previous().equals(current)
+                && current.orElseThrow().firewall() == wanted.firewall()
+                && current.orElseThrow().encryption() == wanted.encryption()) {
+            draft.changes.add(
+                    new Step.ConfigureNetwork(
+                            "finish the interrupted change of the network",
+                            Optional.of(last.policy()),
+                            current.orElseThrow()));
         }
     }
 

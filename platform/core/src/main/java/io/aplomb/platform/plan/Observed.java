@@ -19,11 +19,12 @@ import java.util.Set;
  *
  * @param snapshot without a cluster if the machine belongs to none
  * @param secrets the names of the cluster's secrets
- * @param machines the members that have answered
+ * @param machines the members that have answered, and what the offline ones are to have
  * @param databaseData the directories, as {@code NODE:DIRECTORY}, in which the machines of a
  *     database that is yet to be set up have data
  * @param addressProblems the reasons for which the machines cannot take a new entry address
  * @param network empty until a platform has been applied by a release that has a firewall
+ * @param unfinished the way back from a change that an earlier run has not finished
  */
 public record Observed(
         PlatformSnapshot snapshot,
@@ -33,7 +34,8 @@ public record Observed(
         Map<String, Machine> machines,
         List<String> databaseData,
         List<String> addressProblems,
-        Optional<NetworkPolicy> network) {
+        Optional<NetworkPolicy> network,
+        Rollback unfinished) {
 
     /**
      * The state of one machine.
@@ -54,7 +56,8 @@ public record Observed(
                 Map.of(),
                 List.of(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Rollback.NONE);
     }
 
     /** Returns the state without the instances, files and journal entries of some machines. */
@@ -75,7 +78,8 @@ public record Observed(
                 left,
                 databaseData,
                 addressProblems,
-                network);
+                network,
+                unfinished);
     }
 
     Optional<ClusterOverview> cluster() {

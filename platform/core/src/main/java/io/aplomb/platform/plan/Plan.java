@@ -64,6 +64,12 @@ public record Plan(
                 .plan();
     }
 
+    Plan with(Confirmation confirmation) {
+        List<Confirmation> all =
+                Stream.concat(Stream.of(confirmation), confirmations.stream()).toList();
+        return new Plan(membership, changes, all, obstacles, notes, isPartial);
+    }
+
     /** Returns all steps, in order. */
     public List<Step> steps() {
         return Stream.concat(membership.stream(), changes.stream()).toList();

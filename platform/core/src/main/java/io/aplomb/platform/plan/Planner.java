@@ -52,6 +52,7 @@ final class Planner {
         Optional<Step> unlink = new UnlinkSteps(draft).plan();
         if (unlink.isPresent()) {
             machines.check(true);
+            new AbsenceSteps(draft).adapt(List.of(unlink.get()));
             draft.notes.add("the other changes are planned once the site is unlinked");
             return new Plan(
                     List.of(unlink.get()),
@@ -86,6 +87,7 @@ final class Planner {
         boolean _ = performAll(last);
         new RebuildSteps(draft).refuseOnceComplete(last);
         machines.check(!membership.isEmpty() || !draft.changes.isEmpty());
+        new AbsenceSteps(draft).adapt(membership);
         return new Plan(
                 membership,
                 draft.changes,

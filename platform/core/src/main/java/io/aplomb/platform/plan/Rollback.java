@@ -1,94 +1,153 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Background;
-import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.Operation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The way back from a plan that has failed, and what it leaves behind. Immutable.
+ * The way back to the state from which a change began. The cluster stores it from before the first
+ * step until the change has succeeded or has been undone, so a run that continues an interrupted
+ * one returns to the same state. Immutable.
  *
- * @param before the cluster for which the steps were planned
- * @param begun the steps that have begun, in order; any of them may have failed halfway
+ * @param start the journal in that state
+ * @param inverses the inverses of the steps that have begun, in the order of those
+ * @param lasting the descriptions of the steps that have begun and cannot be undone
  */
-public record Rollback(Desired desired, Observed before, List<Step> begun) {
-    /** Copies the list. */
+public record Rollback(Journal start, List<Step> inverses, List<String> lasting) {
+    /** The value while no change is unfinished. */
+    public static final Rollback NONE = new Rollback(Journal.EMPTY, List.of(), List.of());
+
+    /** Copies the lists. */
     public Rollback {
-        begun = List.copyOf(begun);
+        inverses = List.copyOf(inverses);
+        lasting = lasting.stream().distinct().toList();
     }
 
-    /** Returns the steps that undo what can be undone, in order. */
-    public List<Step> steps() {
-        return begun.reversed().stream().flatMap(each -> inverse(each).stream()).toList();
+    /** Returns the way back once another step of a plan has begun. */
+    public Rollback with(Step step, Undo undo, Observed before) {
+        List<Step> steps = new ArrayList<>(inverses);
+        List<String> names = new ArrayList<>(lasting);
+        switch (undo) {
+            case Undo.Inverse it -> towardsStart(it.step(), before.journal()).ifPresent(steps::add);
+            case Undo.Impossible _ -> names.add(step.description());
+            case Undo.Unnecessary _ -> {
+                return this;
+            }
+        }
+        return new Rollback(equals(NONE) ? before.journal() : start, steps, names);
     }
 
-    private Optional<Step> inverse(Step step) {
-        // The servers of a new database or volume stay, so their ports must stay closed.
-        if (step instanceof Step.ConfigureNetwork it
-                && it.previous()
-                        .filter(known -> known.encryption() == it.policy().encryption())
-                        .isPresent()
-                && begun.stream().anyMatch(Rollback::startsServer)) {
+    /** Keeps a rollback from passing through the unchecked version of an interrupted run. */
+    private Optional<Step> towardsStart(Step inverse, Journal journal) {
+        Optional<Step> first = resource(inverse).flatMap(this::inverseFor);
+        if (first.isEmpty()) {
+            return Optional.of(inverse);
+        }
+        if (!(inverse instanceof Step.Start(Instance instance))) {
             return Optional.empty();
         }
-        return step instanceof Step.Perform(Operation operation)
-                ? step.inverse().or(() -> formerSetting(operation).map(Step.Perform::new))
-                : step.inverse();
+        // The balancers' former files refer to the instance, unless it has never started.
+        if (first.get() instanceof Step.Replace former) {
+            return Optional.of(new Step.Start(former.instance()));
+        }
+        return journal.pendingInstances().contains(instance.id())
+                ? Optional.empty()
+                : Optional.of(inverse);
     }
 
-    private static boolean startsServer(Step step) {
-        return step instanceof Step.Perform(Operation operation)
-                && !(operation instanceof Operation.RunRelease)
-                && step.inverse().isEmpty()
-                && matters(step);
-    }
-
-    /** Returns the operation that restores what an operation has replaced, if it is a setting. */
-    private Optional<Operation> formerSetting(Operation operation) {
-        Optional<Operation> known = before.entry(operation.key()).map(Journal.Entry::operation);
-        boolean hadSet = before.database().isPresent();
-        return switch (operation) {
-            case Operation.SetParameters _ when hadSet ->
-                    Optional.of(known.orElse(new Operation.SetParameters(Map.of())));
-            case Operation.InValkey(String set, Operation.SetParameters _) ->
-                    Optional.of(
-                            known.orElse(
-                                    new Operation.InValkey(
-                                            set, new Operation.SetParameters(Map.of()))));
-            case Operation.ConfigureSet _ when hadSet ->
-                    Optional.of(
-                            known.orElse(new DataOperations(desired.platform()).defaultOptions()));
-            case Operation.ScheduleJob it when !begins(it.job()) -> known;
-            case Operation.OwnDirectory _, Operation.ConfigureSite _ -> known;
+    /** The mounts have several states in one plan, through all of which a rollback must pass. */
+    private static Optional<String> resource(Step step) {
+        return switch (step) {
+            case Step.Start it -> Optional.of(it.instance().id());
+            case Step.Replace it -> Optional.of(it.instance().id());
+            case Step.Retire it -> Optional.of(it.instance().id());
+            case Step.Delete it -> Optional.of(it.definition().id());
+            case Step.Define it when !it.definition().id().equals(Desired.MOUNTS) ->
+                    Optional.of(it.definition().id());
             default -> Optional.empty();
         };
     }
 
-    /** Returns whether a job is new. The rollback removes it, or restores its predecessor. */
-    private boolean begins(String job) {
-        return begun.stream()
-                .anyMatch(
-                        each ->
-                                each instanceof Step.Perform(Operation.CreateJob it)
-                                        && it.spec().name().equals(job));
+    private Optional<Step> inverseFor(String id) {
+        return inverses.stream().filter(step -> resource(step).equals(Optional.of(id))).findFirst();
     }
 
     /**
-     * Returns a journal in which the release commands are those from before the plan. The former
+     * Returns whether the unfinished change concerns a resource, whose checks are then still due.
+     */
+    boolean concerns(String id) {
+        return inverseFor(id).isPresent();
+    }
+
+    /** Returns the way back for all but some resources, which another command has since changed. */
+    public Rollback without(Set<String> ids) {
+        return new Rollback(
+                start,
+                inverses.stream()
+                        .filter(step -> resource(step).filter(ids::contains).isEmpty())
+                        .toList(),
+                lasting);
+    }
+
+    /**
+     * Returns the steps that undo what can be undone, in order. They turn off neither the firewall
+     * nor the encryption, and keep the ports of the servers that stay closed.
+     *
+     * @param reached the last policy that the machines are known to have enforced
+     */
+    public List<Step> steps(Desired desired, NetworkPolicy reached) {
+        List<Integer> applicationPorts =
+                desired.platform().applications().stream()
+                        .flatMap(application -> application.allPorts().stream())
+                        .toList();
+        List<Step> steps = new ArrayList<>();
+        for (Step step : inverses.reversed()) {
+            if (step instanceof Step.ConfigureNetwork it) {
+                NetworkPolicy policy = it.policy().protectedLike(reached);
+                if (!lasting.isEmpty()) {
+                    policy =
+                            policy.closing(
+                                    reached.opening(
+                                            List.copyOf(reached.ports().keySet()),
+                                            applicationPorts));
+                }
+                steps.add(new Step.ConfigureNetwork(it.description(), it.previous(), policy));
+            } else {
+                steps.add(step);
+            }
+        }
+        return steps;
+    }
+
+    /** Returns the policy from which the change began, if it has changed that. */
+    public Optional<NetworkPolicy> formerPolicy() {
+        for (Step step : inverses) {
+            if (step instanceof Step.ConfigureNetwork it) {
+                return Optional.of(it.policy());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a journal in which the release commands are those from before the change. The former
      * file then does not run its own again, which might refuse the newer schema.
      */
     public Journal withFormerReleases(Journal journal) {
         Journal result = journal;
-        for (Step step : begun) {
-            if (step instanceof Step.Perform(Operation.RunRelease release)) {
-                Optional<Journal.Entry> known = before.entry(release.key());
+        for (Journal.Entry entry : journal.entries().values()) {
+            if (entry.operation() instanceof Operation.RunRelease release && !equals(NONE)) {
+                Optional<Journal.Entry> known = start.find(release.key());
                 result =
                         known.isPresent()
                                 ? result.with(known.get().operation(), known.get().done())
@@ -98,57 +157,18 @@ public record Rollback(Desired desired, Observed before, List<Step> begun) {
         return result;
     }
 
-    /** Returns the steps whose effects stay after the rollback, and matter to the platform. */
-    public List<Step> lasting() {
-        return begun.stream().filter(each -> inverse(each).isEmpty() && matters(each)).toList();
-    }
-
-    /** A secret, an account or a copy that nothing uses does not matter, and nor does a check. */
-    private static boolean matters(Step step) {
-        return switch (step) {
-            case Step.Change it -> !(it.change() instanceof ClusterChange.SetSecret);
-            case Step.Perform(Operation operation) ->
-                    !(operation instanceof Operation.OwnDirectory
-                            || operation instanceof Operation.CreateFile
-                            || operation instanceof Operation.CreateDestination
-                            || operation instanceof Operation.ScheduleJob);
-            case Step.Forget it -> !it.operation().isReversible();
-            case Step.Link _,
-                    Step.Unlink _,
-                    Step.Adopt _,
-                    Step.InstallCertificate _,
-                    Step.Import _ ->
-                    true;
-            case Step.GenerateSecret _,
-                    Step.CreateAccount _,
-                    Step.ConfigureNetwork _,
-                    Step.Upload _,
-                    Step.RunBuild _,
-                    Step.AwaitDatabase _,
-                    Step.CheckFiles _,
-                    Step.Watch _,
-                    Step.CompareErrors _,
-                    Step.Configure _,
-                    Step.Define _,
-                    Step.Delete _,
-                    Step.Start _,
-                    Step.Replace _,
-                    Step.Retire _ ->
-                    false;
-        };
-    }
-
-    /** Returns what worked before the plan, and does not work in a snapshot. */
-    public List<String> regressions(PlatformSnapshot now) {
-        PlatformSnapshot then = before.snapshot();
+    /** Returns what worked in one state, and exists but does not work in a later one. */
+    public static List<String> regressions(
+            PlatformSnapshot then, PlatformSnapshot now, Element cib) {
         List<String> problems = new ArrayList<>();
         Stream.concat(
                         Stream.of(Desired.ADDRESS, Desired.IPV6_ADDRESS),
-                        Background.all(before.cib()).stream().map(Background::id))
+                        Background.all(cib).stream().map(Background::id))
+                .filter(id -> Definition.find(cib, id).isPresent())
                 .filter(id -> Health.location(then, id).isPresent())
                 .filter(id -> Health.location(now, id).isEmpty())
                 .forEach(id -> problems.add(id + " is not running"));
-        Instance.all(before.cib()).stream()
+        Instance.all(cib).stream()
                 .filter(each -> Health.problem(then, each).isEmpty())
                 .forEach(each -> Health.problem(now, each).ifPresent(problems::add));
         Health.sets(then).stream()

@@ -13,27 +13,10 @@ import io.aplomb.storage.backup.DestinationSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** One change of a cluster. Immutable. */
+/** One change of a cluster. {@link Undo} declares how each is undone. Immutable. */
 public sealed interface Step {
     /** Returns the change in words, in the imperative. */
     String description();
-
-    /**
-     * Returns the step that undoes this one, also if this one has failed halfway. There is none for
-     * a step that creates data, or that leaves nothing in use.
-     */
-    default Optional<Step> inverse() {
-        return Optional.empty();
-    }
-
-    /**
-     * Returns whether the earlier steps stay once this one has begun. The removal of a machine
-     * cannot be undone, and a release that serves is not withdrawn because its backup has failed.
-     */
-    default boolean isFinal() {
-        return this instanceof Perform(Operation.RemoveMachines _)
-                || (this instanceof Perform(Operation.ScheduleJob it) && !it.source().isEmpty());
-    }
 
     /**
      * Returns whether this step may begin while an earlier one is in progress. Neither may need the
@@ -56,17 +39,7 @@ public sealed interface Step {
     }
 
     /** Changes the cluster itself. */
-    record Change(String description, ClusterChange change) implements Step {
-        @Override
-        public Optional<Step> inverse() {
-            return change instanceof ClusterChange.SetTiming(String previous, String profile)
-                    ? Optional.of(
-                            new Change(
-                                    "undo: " + description,
-                                    new ClusterChange.SetTiming(profile, previous)))
-                    : Optional.empty();
-        }
-    }
+    record Change(String description, ClusterChange change) implements Step {}
 
     /**
      * Commits the settings of the firewall and the tunnel, and waits until the machines have them.
@@ -81,14 +54,6 @@ public sealed interface Step {
                                     known ->
                                             known.encryption() == NetworkPolicy.Encryption.PREPARED)
                             .isPresent();
-        }
-
-        @Override
-        public Optional<Step> inverse() {
-            return previous.map(
-                    known ->
-                            new ConfigureNetwork(
-                                    "undo: " + description, Optional.of(policy), known));
         }
     }
 
@@ -119,13 +84,6 @@ public sealed interface Step {
         public String description() {
             return operation.description();
         }
-
-        @Override
-        public Optional<Step> inverse() {
-            return operation.isReversible()
-                    ? Optional.of(new Forget("undo: " + description(), operation, Optional.empty()))
-                    : Optional.empty();
-        }
     }
 
     /**
@@ -134,12 +92,7 @@ public sealed interface Step {
      * @param restoration the operation that sets it up again
      */
     record Forget(String description, Operation operation, Optional<Operation> restoration)
-            implements Step {
-        @Override
-        public Optional<Step> inverse() {
-            return restoration.map(Perform::new);
-        }
-    }
+            implements Step {}
 
     /** Records an operation as done, because what it creates exists. */
     record Adopt(Operation operation) implements Step {
@@ -236,11 +189,6 @@ public sealed interface Step {
                     .formatted(
                             text.isEmpty() ? "remove" : change, file, String.join(", ", machines));
         }
-
-        @Override
-        public Optional<Step> inverse() {
-            return Optional.of(new Configure(file, machines, text, previous, false));
-        }
     }
 
     /**
@@ -254,13 +202,6 @@ public sealed interface Step {
         public String description() {
             return (previous.isPresent() ? "change " : "add ") + what;
         }
-
-        @Override
-        public Optional<Step> inverse() {
-            return Optional.of(
-                    previous.<Step>map(old -> new Define(what, Optional.of(definition), old))
-                            .orElse(new Delete(what, definition)));
-        }
     }
 
     /** Removes a resource or an alert. */
@@ -269,11 +210,6 @@ public sealed interface Step {
         public String description() {
             return "remove " + what;
         }
-
-        @Override
-        public Optional<Step> inverse() {
-            return Optional.of(new Define(what, Optional.empty(), definition));
-        }
     }
 
     /** Starts a new instance, and waits until it is healthy. */
@@ -281,11 +217,6 @@ public sealed interface Step {
         @Override
         public String description() {
             return "start " + instance.id();
-        }
-
-        @Override
-        public Optional<Step> inverse() {
-            return Optional.of(new Retire(instance));
         }
     }
 
@@ -303,13 +234,6 @@ public sealed interface Step {
                     ? "restart %s, which interrupts the service".formatted(instance.id())
                     : "drain, update and check " + instance.id();
         }
-
-        @Override
-        public Optional<Step> inverse() {
-            return previous.equals(instance)
-                    ? Optional.empty()
-                    : Optional.of(new Replace(instance, previous));
-        }
     }
 
     /** Stops and removes an instance that no balancer uses, once its connections have ended. */
@@ -317,11 +241,6 @@ public sealed interface Step {
         @Override
         public String description() {
             return "stop and remove " + instance.id();
-        }
-
-        @Override
-        public Optional<Step> inverse() {
-            return Optional.of(new Start(instance));
         }
     }
 
@@ -331,6 +250,20 @@ public sealed interface Step {
         public String description() {
             return "build %s on %s (%s)"
                     .formatted(build.task().application(), machine, build.result().digest());
+        }
+    }
+
+    /**
+     * Leaves copies, builds and accounts to a machine that is offline, and keeps the applications
+     * off that machine until it has them.
+     *
+     * @param ban the constraint that does so
+     */
+    record Defer(String machine, List<Step> steps, Definition ban) implements Step {
+        @Override
+        public String description() {
+            return "keep the applications off %s until it has returned and has the new files"
+                    .formatted(machine);
         }
     }
 

@@ -27,6 +27,7 @@ import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.plan.Rollback;
 import io.aplomb.platform.plan.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,7 +144,8 @@ final class RunningSite {
                 machines,
                 List.of(),
                 List.of(),
-                Optional.of(NetworkPolicy.of(site)));
+                Optional.of(NetworkPolicy.of(site)),
+                Rollback.NONE);
     }
 
     private PlatformSnapshot snapshot(boolean hasData) {

@@ -8,14 +8,17 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.maintenance.Maintenance;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Rebuild;
+import io.aplomb.platform.plan.Revision;
 import io.aplomb.platform.plan.Rollback;
+import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
+import io.aplomb.platform.plan.Undo;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** One run of {@code aplomb apply} at one site. Not thread-safe. */
 public final class Applier {
@@ -41,6 +43,7 @@ public final class Applier {
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(30);
 
     private final Cluster cluster;
+    private final Source source;
     private final Desired desired;
     private final Options options;
     private final Consumer<String> out;
@@ -79,12 +82,16 @@ public final class Applier {
             Options options,
             Consumer<String> out) {
         this.cluster = cluster;
+        this.source = source;
         this.desired = desired;
         this.options = options;
         this.out = out;
-        this.runner =
-                new StepRunner(
-                        cluster, source, options.overwrite(), line -> out.accept(INDENT + line));
+        this.runner = runner(false);
+    }
+
+    private StepRunner runner(boolean undoing) {
+        return new StepRunner(
+                cluster, source, options.overwrite(), line -> out.accept(INDENT + line), undoing);
     }
 
     /**
@@ -94,8 +101,24 @@ public final class Applier {
      */
     public void apply() throws IOException, InterruptedException {
         cluster.poll(START_LIMIT, this::newClusterProblem);
+        String command =
+                rebuild.isPresent() ? "rebuild" : replaced.isEmpty() ? "apply" : "machine replace";
+        try (RunLock lock = new RunLock(cluster, command)) {
+            apply(lock, source.revision(desired, cluster.author(), options.inLab()));
+        }
+    }
+
+    private void apply(RunLock lock, Revision revision) throws IOException, InterruptedException {
+        // A cluster that is yet to be formed has no store for the lock.
+        boolean formed = cluster.snapshot().cluster() != null;
+        if (formed) {
+            lock.take(List.of(cluster.local()));
+        }
         Observed observed = observe();
         Plan plan = plan(observed);
+        if (formed) {
+            plan = cluster.local().read(RunValue.REVISIONS).guard(plan, revision);
+        }
         if (!replaced.isEmpty() || rebuild.isPresent()) {
             out.accept("Plan:");
             plan.steps().forEach(each -> out.accept(INDENT + each.description()));
@@ -109,6 +132,9 @@ public final class Applier {
         }
         if (!plan.membership().isEmpty()) {
             formCluster(plan.membership());
+            if (!formed) {
+                lock.take(List.of(cluster.local()));
+            }
             observed = observe();
             plan = plan(observed);
             confirm(plan);
@@ -124,14 +150,30 @@ public final class Applier {
             new NetworkChange(cluster).verify(wanted, !membership.isEmpty());
         }
         change(observed, plan.changes());
+        finish(observed, plan, revision);
+        report(plan, observed.machines().size() == present(observed).size());
+    }
+
+    /** Makes the new state the one to which the next rollback returns. */
+    private void finish(Observed before, Plan plan, Revision revision) throws IOException {
+        for (String machine : present(before)) {
+            new CatchUp(cluster, machine).cancel();
+        }
         Element cib = new Observer(cluster).cib();
         cluster.local()
                 .applications()
                 .record(history -> history.withAll(cib, System.currentTimeMillis()));
+        cluster.local().update(RunValue.REVISIONS, known -> known.with(revision));
+        cluster.local().update(RunValue.ROLLBACK, _ -> Rollback.NONE);
         if (!plan.changes().isEmpty()) {
-            prune(observed);
+            prune(before);
         }
-        report(plan);
+    }
+
+    private static List<String> present(Observed observed) {
+        return observed.machines().keySet().stream()
+                .filter(machine -> !Backlog.isOffline(observed.snapshot(), machine))
+                .toList();
     }
 
     /**
@@ -192,29 +234,7 @@ public final class Applier {
     }
 
     private Observed observe() throws IOException, InterruptedException {
-        Observed observed = new Observer(cluster).observe(desired);
-        // A machine that is online can be too busy to answer, such as while it starts a balancer.
-        long endMs = cluster.nowMs() + START_LIMIT.toMillis();
-        while (observed.lacksOnlineMachine() && cluster.nowMs() < endMs) {
-            cluster.pause();
-            observed = new Observer(cluster).observe(desired);
-        }
-        for (String machine : observed.machines().keySet()) {
-            if (!machine.equals(observed.snapshot().self())
-                    && cluster.machine(machine).isApplying()) {
-                throw new IOException("aplomb apply is running on " + machine);
-            }
-        }
-        if (observed.snapshot().cluster() != null
-                && cluster.local()
-                        .maintenance()
-                        .state()
-                        .filter(Maintenance::isActive)
-                        .isPresent()) {
-            throw new IOException(
-                    "a maintenance is in progress; to follow it: aplomb maintain; to end it: aplomb maintain --cancel");
-        }
-        return observed;
+        return new Observer(cluster).observeAll(desired);
     }
 
     private Plan plan(Observed observed) throws IOException {
@@ -284,67 +304,56 @@ public final class Applier {
 
     private void change(Observed before, List<Step> steps)
             throws IOException, InterruptedException {
+        if (membership.stream().anyMatch(step -> isFinal(step, before))) {
+            cluster.local().update(RunValue.ROLLBACK, _ -> Rollback.NONE);
+        }
+        for (Step step : steps.isEmpty() ? List.<Step>of() : membership) {
+            cluster.local()
+                    .update(
+                            RunValue.ROLLBACK,
+                            known -> known.with(step, new Undo.Impossible(false), before));
+        }
         int begun = 0;
+        boolean reversible = rebuild.isEmpty();
         try (RunningSteps running = new RunningSteps(cluster.concurrentSteps(), runner::run)) {
             for (Step step : steps) {
                 running.awaitTurn(step);
                 out.accept("[%d/%d] %s".formatted(++begun, steps.size(), step.description()));
+                reversible &= !isFinal(step, before);
+                Undo undo = Undo.of(step, desired, before);
+                cluster.local()
+                        .update(
+                                RunValue.ROLLBACK,
+                                reversible
+                                        ? known -> known.with(step, undo, before)
+                                        : _ -> Rollback.NONE);
                 running.begin(step);
             }
             running.awaitAll();
         } catch (IOException failed) {
-            throw new IOException(
-                    failed.getMessage()
-                            + "\n"
-                            + rollBack(new Rollback(desired, before, steps.subList(0, begun))),
-                    failed);
+            String outcome =
+                    reversible && options.rollBack()
+                            ? rollBack(before, steps.get(begun - 1))
+                            : "The earlier steps stay in place. %s to continue."
+                                    .formatted(
+                                            rebuild.isPresent()
+                                                    ? "Repeat the command"
+                                                    : "Apply the file again");
+            throw new IOException(failed.getMessage() + "\n" + outcome, failed);
         }
     }
 
-    /** Undoes the steps, one of which has failed, and describes the outcome. */
-    private String rollBack(Rollback rollback) throws InterruptedException {
-        if (rebuild.isPresent()) {
-            return "The earlier steps stay in place. Repeat the command to continue.";
-        }
-        if (!options.rollBack() || rollback.begun().stream().anyMatch(Step::isFinal)) {
-            return "The earlier steps stay in place. Apply the file again to continue.";
-        }
-        for (Step step : rollback.steps()) {
-            out.accept("[rollback] " + step.description());
-            try {
-                runner.run(step);
-            } catch (IOException failed) {
-                return "The rollback has stopped, because it cannot %s: %s\nApply the previous file, or a corrected one."
-                        .formatted(step.description(), failed.getMessage());
-            }
-        }
+    private boolean isFinal(Step step, Observed before) {
+        return Undo.of(step, desired, before) instanceof Undo.Impossible it && it.isFinal();
+    }
+
+    private String rollBack(Observed before, Step last) throws InterruptedException {
         try {
-            cluster.local().record(rollback::withFormerReleases);
-            cluster.await(
-                    HEALTH_LIMIT,
-                    () -> rollback.regressions(cluster.snapshot()).stream().findFirst());
+            return new RollbackRunner(cluster, runner(true), desired, before, out).run(last);
         } catch (IOException failed) {
-            return "The rollback has not restored the platform: %s%s\nSee: aplomb status"
-                    .formatted(failed.getMessage(), lasting(rollback));
+            return "The rollback has stopped: %s\nApply the previous file, or a corrected one."
+                    .formatted(failed.getMessage());
         }
-        String lasting = lasting(rollback);
-        return lasting.isEmpty()
-                ? "The changes have been rolled back. Secrets, accounts, directories and backup destinations that were added stay."
-                : "The rollback is partial." + lasting;
-    }
-
-    private String lasting(Rollback rollback) {
-        List<Step> steps = new ArrayList<>(membership);
-        steps.addAll(rollback.lasting());
-        return steps.isEmpty()
-                ? ""
-                : steps.stream()
-                        .map(each -> "\n  " + each.description())
-                        .collect(
-                                Collectors.joining(
-                                        "",
-                                        "\nThese steps cannot be undone, so whatever they have done stays:",
-                                        ""));
     }
 
     /** Keeps the releases that are in use or in the history. */
@@ -354,7 +363,11 @@ public final class Applier {
                         + cluster.local().applications().history();
         Set<String> kept = Artifact.digestsIn(text);
         desired.artifacts().values().forEach(all -> all.forEach(each -> kept.add(each.digest())));
-        for (String machine : before.machines().keySet()) {
+        kept.addAll(
+                cluster.local()
+                        .update(RunValue.BACKLOG, known -> known.retaining(kept))
+                        .withSources(kept));
+        for (String machine : present(before)) {
             if (!desired.platform().machines().containsKey(machine)) {
                 continue;
             }
@@ -368,14 +381,14 @@ public final class Applier {
         }
     }
 
-    private void report(Plan plan) throws IOException, InterruptedException {
+    private void report(Plan plan, boolean allPresent) throws IOException, InterruptedException {
         String name = desired.platform().name();
         out.accept(
                 plan.changes().isEmpty()
                         ? "No changes: %s matches the file.".formatted(name)
                         : "Applied %d change(s) to %s.".formatted(plan.changes().size(), name));
         if (!plan.isPartial()) {
-            Duration limit = plan.changes().isEmpty() ? Duration.ZERO : HEALTH_LIMIT;
+            Duration limit = plan.changes().isEmpty() || !allPresent ? Duration.ZERO : HEALTH_LIMIT;
             Optional<String> _ =
                     cluster.poll(
                             limit,

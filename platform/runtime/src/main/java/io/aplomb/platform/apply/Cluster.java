@@ -20,6 +20,22 @@ import java.util.function.LongSupplier;
  * {@link IOException} with a message for the administrator.
  */
 public interface Cluster {
+    /** The time after which a wait is reported. */
+    Duration SILENT_WAIT = Duration.ofSeconds(10);
+
+    /** Returns who runs the command, as {@code USER@COMPUTER}, perhaps with {@code :FILE}. */
+    String author();
+
+    /** Shows a line to the administrator. */
+    void report(String line);
+
+    /** Takes the site's lock for a command, such as {@code app restart}. */
+    default RunLock lock(String command) throws IOException, InterruptedException {
+        RunLock lock = new RunLock(this, command);
+        lock.take(List.of(local()));
+        return lock;
+    }
+
     /** Returns the status of the machines, which can be a second old. */
     PlatformSnapshot snapshot() throws IOException;
 
@@ -75,7 +91,10 @@ public interface Cluster {
         Optional<String> problem() throws IOException;
     }
 
-    /** Waits for a condition, and returns its last problem if the time runs out. */
+    /**
+     * Waits for a condition, and returns its last problem if the time runs out. A long wait is
+     * reported, at growing intervals.
+     */
     default Optional<String> poll(Duration limit, Condition condition)
             throws IOException, InterruptedException {
         return poll(limit, () -> 0, condition);
@@ -88,8 +107,14 @@ public interface Cluster {
             throws IOException, InterruptedException {
         long known = progress.getAsLong();
         long endMs = nowMs() + limit.toMillis();
+        long startMs = nowMs();
+        long reportAfterMs = SILENT_WAIT.toMillis();
         Optional<String> problem = condition.problem();
         while (problem.isPresent() && nowMs() < endMs) {
+            if (nowMs() - startMs >= reportAfterMs) {
+                report("waiting, because " + problem.get().lines().findFirst().orElse(""));
+                reportAfterMs *= 3;
+            }
             pause();
             problem = condition.problem();
             if (progress.getAsLong() != known) {

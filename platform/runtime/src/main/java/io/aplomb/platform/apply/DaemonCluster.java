@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.AdminChannel;
 import io.aplomb.cluster.cli.command.ClusterUsage;
@@ -29,12 +30,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The cluster behind a daemon's admin socket. Thread-safe. */
 public final class DaemonCluster implements Cluster {
+    /** The variable that names the {@link #author} of a command that runs through {@code ssh}. */
+    public static final String AUTHOR = "APLOMB_AUTHOR";
+
     private static final long POLL_MS = 200;
 
     /** Every upload passes through the local daemon, and takes some megabytes of its heap. */
@@ -43,6 +49,7 @@ public final class DaemonCluster implements Cluster {
     private final Path socket;
     private final String self;
     private final String user;
+    private final String author;
     private final AplombPlatform platform;
     private final Consumer<String> progress;
 
@@ -56,6 +63,7 @@ public final class DaemonCluster implements Cluster {
         this.socket = StateDirectory.of(environment).socket();
         this.self = EventJournal.nodeName(environment);
         this.user = environment.getOrDefault("SUDO_USER", environment.getOrDefault("USER", "root"));
+        this.author = environment.getOrDefault(AUTHOR, user + "@" + self);
         this.platform = new AplombPlatform(environment);
         this.progress = progress;
     }
@@ -63,6 +71,16 @@ public final class DaemonCluster implements Cluster {
     /** Returns the name of the daemon's machine. */
     public String self() {
         return self;
+    }
+
+    @Override
+    public String author() {
+        return author;
+    }
+
+    @Override
+    public void report(String line) {
+        progress.accept(line);
     }
 
     @Override
@@ -106,8 +124,25 @@ public final class DaemonCluster implements Cluster {
             Consumer<String> lines = change.isQuiet() ? withheld::add : progress;
             TerminalCaller caller =
                     new TerminalCaller(request(arguments), change.files(), lines, lines);
-            if (AdminClient.execute(socket, caller) != 0) {
-                throw new IOException(String.join("\n", withheld));
+            try (Waiting _ = new Waiting(this::reportTransitions)) {
+                if (AdminClient.execute(socket, caller) != 0) {
+                    throw new IOException(String.join("\n", withheld));
+                }
+            }
+        }
+    }
+
+    private void reportTransitions() throws IOException {
+        ClusterOverview cluster = snapshot().cluster();
+        if (cluster == null) {
+            return;
+        }
+        for (ClusterOverview.ResourceStatus resource : cluster.resources()) {
+            if (Set.of("Starting", "Stopping").contains(resource.role())) {
+                report(
+                        "waiting, because %s is %s"
+                                .formatted(
+                                        resource.id(), resource.role().toLowerCase(Locale.ROOT)));
             }
         }
     }

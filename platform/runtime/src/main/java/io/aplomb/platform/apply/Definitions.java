@@ -2,8 +2,11 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.plan.Health;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The changes of a cluster's configuration. Each can be repeated. */
@@ -19,11 +22,38 @@ record Definitions(Cluster cluster) {
      * Installs a definition in one commit that preserves concurrent changes, and waits until the
      * cluster has acted on it.
      */
-    void install(Definition definition, int startTimeoutS) throws IOException {
+    void install(Definition definition) throws IOException {
+        stopping(definition.id(), push(definition, SETTLE_S));
+    }
+
+    /**
+     * Like {@link #install(Definition)}, but also ends if the instance keeps failing, in which case
+     * the cluster never stops acting.
+     */
+    void install(Instance instance, StartAttempts attempts)
+            throws IOException, InterruptedException {
+        String id = instance.id();
+        boolean failedBefore = cluster.local().failures(id) > 0;
+        Optional<String> machine = beforeStop(id);
+        cluster.change(push(instance.definition(), 0));
+        if (failedBefore) {
+            // The failure of another version would delay the start of this one.
+            cluster.change(new ClusterChange.CleanUp(id));
+        }
+        cluster.await(
+                Duration.ofSeconds(SETTLE_S + instance.startTimeoutS()),
+                () -> {
+                    attempts.retry();
+                    return cluster.local().isSettled()
+                            ? Optional.empty()
+                            : Optional.of("the cluster is still stopping or starting " + id);
+                });
+        afterStop(machine, id);
+    }
+
+    private ClusterChange push(Definition definition, int waitS) throws IOException {
         Element before = new Observer(cluster).cib();
-        cluster.change(
-                new ClusterChange.Push(
-                        before, definition.installedIn(before), SETTLE_S + startTimeoutS));
+        return new ClusterChange.Push(before, definition.installedIn(before), waitS);
     }
 
     /** Stops a resource and removes it with its constraints, or removes an alert. */
@@ -31,7 +61,44 @@ record Definitions(Cluster cluster) {
         Optional<Definition> known = find(id);
         if (known.isPresent()) {
             boolean alert = known.get().elements().getFirst().is("alert");
-            cluster.change(new ClusterChange.Delete(id, alert));
+            stopping(id, new ClusterChange.Delete(id, alert));
+        }
+    }
+
+    /** Stops a resource and starts it again, if it is running. */
+    void restart(String id) throws IOException {
+        if (Health.location(cluster.snapshot(), id).isPresent()) {
+            stopping(id, new ClusterChange.Restart(id));
+        }
+    }
+
+    /** Makes a change that may stop a resource, and warns if its program had to be killed. */
+    private void stopping(String id, ClusterChange change) throws IOException {
+        Optional<String> machine = beforeStop(id);
+        cluster.change(change);
+        afterStop(machine, id);
+    }
+
+    private Optional<String> beforeStop(String id) throws IOException {
+        Optional<String> machine = Health.location(cluster.snapshot(), id);
+        boolean _ = wasKilled(machine, id); // by an earlier stop
+        return machine;
+    }
+
+    private void afterStop(Optional<String> machine, String id) {
+        if (wasKilled(machine, id)) {
+            cluster.report(
+                    "Warning: %s did not end within its stop-timeout, and was killed"
+                            .formatted(id));
+        }
+    }
+
+    private boolean wasKilled(Optional<String> machine, String id) {
+        try {
+            return machine.isPresent() && cluster.machine(machine.get()).wasKilled(id);
+        } catch (IOException _) {
+            // A daemon of version 1.0.0-rc2 does not know the request.
+            return false;
         }
     }
 }

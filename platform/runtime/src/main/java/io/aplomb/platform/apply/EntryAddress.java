@@ -26,14 +26,14 @@ record EntryAddress(Cluster cluster, String id) {
                         .find(id)
                         .filter(known -> !known.parameters().equals(definition.parameters()))
                         .isPresent();
-        definitions.install(definition, 0);
+        definitions.install(definition);
         if (isHeld()) {
             return;
         }
         if (!trouble(cluster.snapshot()).isEmpty()) {
             // The failures of another definition would delay the start of this one.
             cluster.change(new ClusterChange.CleanUp(id));
-            definitions.install(definition, 0);
+            definitions.install(definition);
         }
         long currentFromMs = cluster.nowMs() + (restarts ? SNAPSHOT_AGE.toMillis() : 0);
         while (cluster.nowMs() < currentFromMs) {

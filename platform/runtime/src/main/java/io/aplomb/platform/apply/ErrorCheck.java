@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.plan.ErrorRate;
+import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.util.List;
@@ -34,7 +35,22 @@ record ErrorCheck(Cluster cluster, Step.CompareErrors step) {
                                         old.errors(),
                                         old.requests()));
             }
+            requireNoEjection(now);
             limitMs = own.requests() > 0 ? WATCH_MS : IDLE_MS;
+        }
+    }
+
+    /**
+     * An ejected instance gets no requests to compare, as when its run was interrupted. A restart
+     * ends an ejection, so this one is due to the new version.
+     */
+    private void requireNoEjection(PlatformSnapshot now) throws IOException {
+        for (Health.Server server : Health.servers(now, step.instance())) {
+            if (server.status().isEjected()) {
+                throw new IOException(
+                        "the new version has failed requests, and the balancer on %s has ejected it: %s"
+                                .formatted(server.balancer(), server.status().ejection()));
+            }
         }
     }
 

@@ -5,10 +5,12 @@ import io.aplomb.api.platform.Action.ServerVerb;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.MachineClient;
-import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,9 +21,12 @@ import java.util.function.Predicate;
 
 /**
  * The start, replacement and removal of one instance. From before an instance leaves the balancers
- * until it is back, the journal names it, so that a later run finishes an interrupted change.
+ * until it is back, the journal names it, so that a later run finishes an interrupted change. An
+ * instance whose machine is away only gets its definition, with which it starts later.
+ *
+ * @param untried whether the versions may be unable to run at all, and so get only a few attempts
  */
-record Instances(Cluster cluster, Consumer<String> progress) {
+record Instances(Cluster cluster, Consumer<String> progress, boolean untried) {
     /** The time for the requests of an instance without a peer, during which no other is served. */
     private static final Duration LONE_DRAIN_LIMIT = Duration.ofSeconds(60);
 
@@ -36,15 +41,44 @@ record Instances(Cluster cluster, Consumer<String> progress) {
     /** A snapshot can show a failure for a moment after it has been cleaned up. */
     private static final Duration CLEANUP_DELAY = Duration.ofSeconds(3);
 
+    /** Creates the operations for versions that have run before. */
+    Instances(Cluster cluster, Consumer<String> progress) {
+        this(cluster, progress, false);
+    }
+
+    private boolean isAway(Instance instance) throws IOException {
+        return Backlog.isAway(cluster.snapshot(), new Observer(cluster).cib(), instance.machine());
+    }
+
+    private void installOnly(Instance instance) throws IOException {
+        progress.accept("its machine is away, so it only gets its definition, without a check");
+        new Definitions(cluster).install(instance.definition());
+        if (isPending(instance)) {
+            set(instance, ServerVerb.READY, _ -> true);
+            finish(instance, true);
+        }
+    }
+
+    private boolean isPending(Instance instance) throws IOException {
+        return new Observer(cluster).journal().pendingInstances().contains(instance.id());
+    }
+
     void start(Instance instance) throws IOException, InterruptedException {
+        if (isAway(instance)) {
+            installOnly(instance);
+            return;
+        }
         cluster.local().record(journal -> journal.withPending(instance.id()));
         run(instance);
         cluster.local().record(journal -> journal.withoutPending(instance.id()));
     }
 
     void replace(Instance instance) throws IOException, InterruptedException {
-        boolean pending =
-                new Observer(cluster).journal().pendingInstances().contains(instance.id());
+        if (isAway(instance)) {
+            installOnly(instance);
+            return;
+        }
+        boolean pending = isPending(instance);
         boolean installed =
                 new Definitions(cluster)
                         .find(instance.id())
@@ -52,7 +86,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
         if (!installed) {
             List<String> balancers = balancers(instance);
             drain(instance);
-            resume(instance, balancers);
+            resume(instance, balancers, pending);
         } else if (pending) {
             // Installing the same definition would leave a process that has outdated secrets.
             restart(instance);
@@ -60,12 +94,15 @@ record Instances(Cluster cluster, Consumer<String> progress) {
     }
 
     void restart(Instance instance) throws IOException, InterruptedException {
+        if (isAway(instance)) {
+            progress.accept("its machine is away, and starts it anew when it returns");
+            return;
+        }
+        boolean pending = isPending(instance);
         List<String> balancers = balancers(instance);
         drain(instance);
-        if (Health.location(cluster.snapshot(), instance.id()).isPresent()) {
-            cluster.change(new ClusterChange.Restart(instance.id()));
-        }
-        resume(instance, balancers);
+        new Definitions(cluster).restart(instance.id());
+        resume(instance, balancers, pending);
     }
 
     /**
@@ -77,7 +114,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
             restart(instance);
         } catch (IOException failed) {
             try {
-                if (new Observer(cluster).journal().pendingInstances().contains(instance.id())) {
+                if (isPending(instance)) {
                     set(instance, ServerVerb.READY, _ -> true);
                 }
             } catch (IOException unreachable) {
@@ -104,10 +141,7 @@ record Instances(Cluster cluster, Consumer<String> progress) {
 
     /** The requests in progress have the timeout of the installed version. */
     private Duration drainLimit(Instance instance) throws IOException {
-        List<Instance> installed =
-                Instance.of(new Observer(cluster).cib(), instance.application()).stream()
-                        .filter(other -> other.isFileServer() == instance.isFileServer())
-                        .toList();
+        List<Instance> installed = available(instance);
         if (installed.size() <= 1) {
             return instance.isSingle() ? SINGLE_DRAIN_LIMIT : LONE_DRAIN_LIMIT;
         }
@@ -115,17 +149,29 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                 installed.stream().mapToInt(Instance::timeoutS).max().orElseThrow());
     }
 
+    /**
+     * Returns the installed instances that serve the same requests, unless their machines are away.
+     */
+    private List<Instance> available(Instance instance) throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        Element cib = new Observer(cluster).cib();
+        return Instance.of(cib, instance.application()).stream()
+                .filter(other -> other.isFileServer() == instance.isFileServer())
+                .filter(other -> !Backlog.isAway(snapshot, cib, other.machine()))
+                .toList();
+    }
+
     void resume(Instance instance) throws IOException, InterruptedException {
-        resume(instance, balancers(instance));
+        resume(instance, balancers(instance), true);
     }
 
     /**
-     * Returns an instance to the balancers. It stays in the journal while a machine does not
-     * answer, because that may still have it in maintenance.
+     * Returns an instance to the balancers.
      *
      * @param balancers those that must take it back, even if they do not answer for a while
+     * @param drainedEarlier whether an earlier step has drained it, perhaps on other balancers
      */
-    private void resume(Instance instance, List<String> balancers)
+    private void resume(Instance instance, List<String> balancers, boolean drainedEarlier)
             throws IOException, InterruptedException {
         run(instance);
         set(instance, ServerVerb.READY, _ -> true);
@@ -135,9 +181,32 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                     set(instance, ServerVerb.READY, Health.Server::isDrained);
                     return returnProblem(instance, balancers);
                 });
-        if (cluster.snapshot().machines().stream().allMatch(MachineStatus::reachable)) {
-            cluster.local().record(journal -> journal.withoutPending(instance.id()));
+        finish(instance, drainedEarlier);
+    }
+
+    /**
+     * Removes an instance from the journal, unless a machine that is online does not answer, and so
+     * may still have it in maintenance. One that is offline looks for that when it returns.
+     */
+    private void finish(Instance instance, boolean drainedEarlier) throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        for (MachineStatus machine : snapshot.machines()) {
+            if (!machine.reachable() && !Backlog.isOffline(snapshot, machine.name())) {
+                return;
+            } else if (!machine.reachable() && drainedEarlier) {
+                cluster.local()
+                        .update(RunValue.BACKLOG, known -> known.with(machine.name(), List.of()));
+            }
         }
+        cluster.local().record(journal -> journal.withoutPending(instance.id()));
+    }
+
+    /** Ends the maintenance of an instance on one balancer. */
+    void readmit(Instance instance, String balancer) throws IOException {
+        set(
+                instance,
+                ServerVerb.READY,
+                server -> server.balancer().equals(balancer) && server.isDrained());
     }
 
     private Optional<String> returnProblem(Instance instance, List<String> balancers)
@@ -156,17 +225,13 @@ record Instances(Cluster cluster, Consumer<String> progress) {
 
     /**
      * Returns why no other instance could serve in place of this one, or empty if one could. The
-     * last instance that serves must not be taken away, unless it is the only one there is.
+     * last instance that serves must not be taken away, unless the others are away.
      */
     private Optional<String> lackOfPeer(Instance instance) throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         List<Instance> peers =
-                Instance.all(new Observer(cluster).cib()).stream()
-                        .filter(
-                                each ->
-                                        each.application().equals(instance.application())
-                                                && each.isFileServer() == instance.isFileServer()
-                                                && !each.id().equals(instance.id()))
+                available(instance).stream()
+                        .filter(each -> !each.id().equals(instance.id()))
                         .filter(each -> !Health.servers(snapshot, each).isEmpty())
                         .toList();
         boolean last =
@@ -213,22 +278,22 @@ record Instances(Cluster cluster, Consumer<String> progress) {
 
     /** Installs an instance's definition, and waits until it passes its health check. */
     private void run(Instance instance) throws IOException, InterruptedException {
-        Definitions definitions = new Definitions(cluster);
-        definitions.install(instance.definition(), instance.startTimeoutS());
-        if (trouble(instance).isPresent()) {
-            // The failure of another version would delay the start of this one.
-            cluster.change(new ClusterChange.CleanUp(instance.id()));
-        }
-        long currentFromMs = cluster.nowMs() + CLEANUP_DELAY.toMillis();
         AtomicBoolean reported = new AtomicBoolean();
+        StartAttempts attempts = new StartAttempts(cluster, instance.id(), untried);
         try {
+            new Definitions(cluster).install(instance, attempts);
+            long currentFromMs = cluster.nowMs() + CLEANUP_DELAY.toMillis();
             cluster.await(
                     Duration.ofSeconds(instance.startTimeoutS()),
                     () -> {
-                        if (cluster.nowMs() >= currentFromMs) {
-                            checkStart(instance, reported);
+                        Optional<String> problem = healthProblem(instance);
+                        if (problem.isPresent()) {
+                            attempts.retry();
+                            if (cluster.nowMs() >= currentFromMs) {
+                                checkStart(instance, reported);
+                            }
                         }
-                        return healthProblem(instance);
+                        return problem;
                     });
         } catch (IOException unhealthy) {
             throw new IOException(
@@ -292,8 +357,6 @@ record Instances(Cluster cluster, Consumer<String> progress) {
                     .ifPresent(problem -> progress.accept(problem + "; they are cut off"));
         }
         new Definitions(cluster).delete(instance.id());
-        if (new Observer(cluster).journal().pendingInstances().contains(instance.id())) {
-            cluster.local().record(journal -> journal.withoutPending(instance.id()));
-        }
+        cluster.local().record(journal -> journal.withoutPending(instance.id()));
     }
 }

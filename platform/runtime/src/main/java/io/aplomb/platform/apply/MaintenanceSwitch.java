@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The beginning and the end of an application's maintenance, on all balancers of a site. The caller
- * holds the lock of {@code apply}. Either can be repeated after an interruption.
+ * holds the {@link RunLock}. Either can be repeated after an interruption.
  */
 public record MaintenanceSwitch(Cluster cluster, String application) {
     /** Makes the balancers answer the application's requests with a page of HTML in UTF-8. */
@@ -31,8 +31,9 @@ public record MaintenanceSwitch(Cluster cluster, String application) {
     }
 
     private void change(UnaryOperator<MaintenancePages> change) throws IOException {
-        Rollout.requireNoApply(cluster);
-        Map<String, String> texts = new TreeMap<>(cluster.local().applications().balancerFiles());
+
+        Map<String, String> texts =
+                new TreeMap<>(cluster.local().applications().files(Desired.HAPROXY));
         texts.values().removeIf(text -> !MaintenancePages.fits(text, application));
         if (texts.isEmpty()) {
             throw new IOException(

@@ -14,10 +14,13 @@ import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +34,20 @@ import org.slf4j.LoggerFactory;
 public record Observer(Cluster cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
+    /** A machine that is online can be too busy to answer, such as while it starts a balancer. */
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
+
+    /** Like {@link #observe}, but waits for a while until every machine that is online answers. */
+    Observed observeAll(Desired desired) throws IOException, InterruptedException {
+        Observed observed = observe(desired);
+        long endMs = cluster.nowMs() + ANSWER_LIMIT.toMillis();
+        while (observed.lacksOnlineMachine() && cluster.nowMs() < endMs) {
+            cluster.pause();
+            observed = observe(desired);
+        }
+        return observed;
+    }
+
     /** Examines the cluster and its machines, without changing anything. */
     public Observed observe(Desired desired) throws IOException, InterruptedException {
         PlatformSnapshot snapshot = cluster.snapshot();
@@ -38,7 +55,7 @@ public record Observer(Cluster cluster) {
             return Observed.nothing(snapshot.self());
         }
         MachineClient.State state = cluster.local().state();
-        Map<String, Map<String, String>> files = cluster.files();
+        Map<String, Map<String, String>> files = files();
         Map<String, Observed.Machine> machines = new HashMap<>();
         for (MachineStatus each : snapshot.machines()) {
             String name = each.name();
@@ -59,6 +76,25 @@ public record Observer(Cluster cluster) {
                 Health.database(snapshot).isEmpty()
                         && state.journal().find(Operation.CreateSet.KEY).isEmpty();
         Element cib = parse(state.cib());
+        List<String> addressProblems =
+                addressProblems(desired.platform().entry(), cib, machines.keySet());
+        for (String name : state.addresses().keySet()) {
+            if (!machines.containsKey(name) && Backlog.isOffline(snapshot, name)) {
+                // It has what the last file needs, or has that in its backlog.
+                List<String> signs =
+                        cluster.local()
+                                .read(RunValue.REVISIONS)
+                                .last(name)
+                                .map(last -> last.signs(name))
+                                .orElse(List.of());
+                machines.put(
+                        name,
+                        new Observed.Machine(
+                                state.addresses().get(name),
+                                Set.copyOf(signs),
+                                files.getOrDefault(name, Map.of())));
+            }
+        }
         return new Observed(
                 snapshot,
                 cib,
@@ -66,8 +102,30 @@ public record Observer(Cluster cluster) {
                 state.journal(),
                 machines,
                 isNew ? databaseData(desired.platform()) : List.of(),
-                addressProblems(desired.platform().entry(), cib, machines.keySet()),
-                cluster.local().network().policy());
+                addressProblems,
+                cluster.local().network().policy(),
+                cluster.local().read(RunValue.ROLLBACK));
+    }
+
+    /** Returns the files by machine and name. A machine that is offline has the committed ones. */
+    Map<String, Map<String, String>> files() throws IOException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        Map<String, Map<String, String>> files = new HashMap<>(cluster.files());
+        for (String name : List.of(Desired.HAPROXY, Desired.VCL)) {
+            cluster.local()
+                    .applications()
+                    .files(name)
+                    .forEach(
+                            (machine, text) -> {
+                                if (Backlog.isOffline(snapshot, machine)) {
+                                    Map<String, String> own =
+                                            new HashMap<>(files.getOrDefault(machine, Map.of()));
+                                    own.put(name, text);
+                                    files.put(machine, own);
+                                }
+                            });
+        }
+        return files;
     }
 
     /** A provider's address belongs to none of the machines' networks, and cannot be examined. */

@@ -150,6 +150,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                 // A successor of the same name would inherit it.
                 cluster.change(new ClusterChange.Standby(name, false));
             }
+            new CatchUp(cluster, name).cancel();
             cluster.change(new ClusterChange.RemoveNode(name));
         }
     }

@@ -11,7 +11,6 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.TemporaryLogin;
 import io.aplomb.platform.job.JobState;
-import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
@@ -26,7 +25,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The change of the password of a database's owner while its applications serve. The caller holds
- * the lock of {@code apply}. A repetition finishes an interrupted change. Not thread-safe.
+ * the {@link RunLock}. A repetition finishes an interrupted change. Not thread-safe.
  *
  * <p>MariaDB and MySQL accept both passwords while the programs restart. PostgreSQL has one
  * password for each role, so the programs restart twice: with a {@link TemporaryLogin} before the
@@ -146,7 +145,7 @@ public final class PasswordRotation {
             if (!next.equals(each.definition())) {
                 awaitRun(each);
                 out.accept("restart %s, as the user %s".formatted(each.id(), user));
-                new Definitions(cluster).install(next, 0);
+                new Definitions(cluster).install(next);
             }
         }
     }
@@ -161,7 +160,7 @@ public final class PasswordRotation {
                 awaitRun(each);
             } else if (Health.location(cluster.snapshot(), each.id()).isPresent()) {
                 out.accept("restart " + each.id());
-                cluster.change(new ClusterChange.Restart(each.id()));
+                new Definitions(cluster).restart(each.id());
             }
         }
     }

@@ -1,15 +1,15 @@
 package io.aplomb.platform.apply;
 
-import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The restart or the rollback of one application, an instance at a time. The caller holds the lock
- * of {@code apply}. Either can be repeated after an interruption.
+ * The restart or the rollback of one application, an instance at a time. The caller holds the
+ * {@link RunLock}. Either can be repeated after an interruption.
  *
  * @param out receives the lines of the progress
  */
@@ -41,7 +41,7 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
         for (Background each : Background.of(cib, application)) {
             if (!each.isJob() && Health.location(cluster.snapshot(), each.id()).isPresent()) {
                 out.accept("restart " + each.id());
-                cluster.change(new ClusterChange.Restart(each.id()));
+                new Definitions(cluster).restart(each.id());
             }
         }
     }
@@ -94,10 +94,12 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
             if (step instanceof Step.Replace it) {
                 replace(it);
             } else if (step instanceof Step.Define it) {
-                new Definitions(cluster).install(it.definition(), 0);
+                new Definitions(cluster).install(it.definition());
             }
         }
         Element after = new Observer(cluster).cib();
+        cluster.local()
+                .update(RunValue.ROLLBACK, known -> known.without(target.resources().keySet()));
         cluster.local()
                 .applications()
                 .record(history -> history.with(application, after, System.currentTimeMillis()));
@@ -129,31 +131,22 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
         return new Instances(cluster, line -> out.accept(Applier.INDENT + line));
     }
 
-    /** Fails if another machine holds the lock of {@code apply}. */
-    static void requireNoApply(Cluster cluster) throws IOException {
-        PlatformSnapshot snapshot = cluster.snapshot();
-        for (MachineStatus each : snapshot.machines()) {
-            if (each.reachable()
-                    && !each.name().equals(snapshot.self())
-                    && cluster.machine(each.name()).isApplying()) {
-                throw new IOException("aplomb apply is running on " + each.name());
-            }
-        }
-    }
-
     /** Returns the configuration, or fails if the instances cannot be restarted now. */
     Element begin() throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         if (!Health.isActive(snapshot)) {
             throw new IOException("this is the standby site; run the command at the active one");
         }
-        requireNoApply(cluster);
+
         Element cib = new Observer(cluster).cib();
         for (Instance each : Instance.of(cib, application)) {
             if (Definition.isHeld(cib, each.id())
-                    || !(each.machine().isEmpty() || Health.isOnline(snapshot, each.machine()))) {
+                    || !(each.machine().isEmpty()
+                            || Health.isOnline(snapshot, each.machine())
+                            || Backlog.isOffline(snapshot, each.machine()))) {
                 throw new IOException(
-                        "%s is disabled or unmanaged, or its machine is away".formatted(each.id()));
+                        "%s is disabled or unmanaged, or its machine is neither online nor offline"
+                                .formatted(each.id()));
             }
         }
         return cib;

@@ -12,6 +12,7 @@ import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.Archive;
 import io.aplomb.platform.node.SourceTree;
+import io.aplomb.platform.plan.Revision;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -227,6 +228,21 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
                             BUNDLED_FILE,
                             false));
         }
+        return Desired.of(site, new LocalFiles(artifacts, texts(site)));
+    }
+
+    /** Returns the revision that this file becomes once a site has it. */
+    public Revision revision(Desired desired, String author, boolean inLab) throws IOException {
+        return Revision.of(
+                author.contains(":") ? author : author + ":" + file.normalize(),
+                System.currentTimeMillis(),
+                Files.readString(file),
+                texts(desired.platform()),
+                desired,
+                inLab);
+    }
+
+    private Map<String, String> texts(Platform site) throws IOException {
         Map<String, String> texts = new HashMap<>();
         for (String name :
                 Stream.of(site.entry().haproxy(), site.entry().vcl())
@@ -234,7 +250,7 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
                         .toList()) {
             texts.put(name, Files.readString(path(name)));
         }
-        return Desired.of(site, new LocalFiles(artifacts, texts));
+        return texts;
     }
 
     private void checkCertificate(String name) throws IOException {

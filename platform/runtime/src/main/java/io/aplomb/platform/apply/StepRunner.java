@@ -6,6 +6,7 @@ import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -20,9 +21,14 @@ import java.util.function.Consumer;
  * The execution of single steps.
  *
  * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
+ * @param undoing whether the steps are those of a rollback
  */
 record StepRunner(
-        Cluster cluster, Source source, List<String> overwrite, Consumer<String> progress) {
+        Cluster cluster,
+        Source source,
+        List<String> overwrite,
+        Consumer<String> progress,
+        boolean undoing) {
 
     /** Long enough for a new server to fail two checks. */
     private static final int WATCH_S = 3;
@@ -42,7 +48,7 @@ record StepRunner(
 
     private void execute(Step step) throws CommandFailure, IOException, InterruptedException {
         OperationRunner operations = new OperationRunner(cluster, overwrite, progress);
-        Instances instances = new Instances(cluster, progress);
+        Instances instances = new Instances(cluster, progress, !undoing);
         switch (step) {
             case Step.Change it -> cluster.change(it.change());
             case Step.Link it ->
@@ -50,7 +56,21 @@ record StepRunner(
                             cluster.sites().ensureLink(it.address().toString()));
             case Step.Unlink it -> unlink(it);
             case Step.ConfigureNetwork it -> new NetworkChange(cluster).run(it);
-            case Step.Perform it -> operations.perform(it.operation());
+            case Step.Perform it -> {
+                try (Waiting _ =
+                        new Waiting(
+                                () ->
+                                        progress.accept(
+                                                "waiting for the machines to "
+                                                        + it.description()))) {
+                    operations.perform(it.operation());
+                }
+            }
+            case Step.Defer it -> {
+                cluster.local()
+                        .update(RunValue.BACKLOG, known -> known.with(it.machine(), it.steps()));
+                new Definitions(cluster).install(it.ban());
+            }
             case Step.Forget it -> operations.forget(it.operation());
             case Step.GenerateSecret it ->
                     cluster.change(
@@ -78,7 +98,7 @@ record StepRunner(
                     when it.definition().id().equals(Desired.ADDRESS)
                             || it.definition().id().equals(Desired.IPV6_ADDRESS) ->
                     new EntryAddress(cluster, it.definition().id()).install(it.definition());
-            case Step.Define it -> new Definitions(cluster).install(it.definition(), 0);
+            case Step.Define it -> new Definitions(cluster).install(it.definition());
             case Step.Delete it -> new Definitions(cluster).delete(it.definition().id());
             case Step.Start it -> instances.start(it.instance());
             case Step.Replace it -> instances.replace(it.instance());
@@ -102,7 +122,7 @@ record StepRunner(
      * itself, and its inverse then has nothing to do.
      */
     private void configure(Step.Configure step) throws IOException {
-        Map<String, Map<String, String>> files = cluster.files();
+        Map<String, Map<String, String>> files = new Observer(cluster).files();
         List<String> machines =
                 step.machines().stream()
                         .filter(
@@ -112,7 +132,14 @@ record StepRunner(
                                                 .equals(step.text()))
                         .toList();
         if (!machines.isEmpty()) {
-            cluster.configure(step.file(), step.text(), machines, step.watched() ? WATCH_S : 0);
+            try (Waiting _ =
+                    new Waiting(
+                            () ->
+                                    progress.accept(
+                                            "waiting for the machines to check and load "
+                                                    + step.file()))) {
+                cluster.configure(step.file(), step.text(), machines, step.watched() ? WATCH_S : 0);
+            }
         }
     }
 

@@ -8,12 +8,12 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Observer;
 import io.aplomb.platform.apply.Rollout;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.job.Schedule;
-import io.aplomb.platform.node.ApplyLock;
 import io.aplomb.platform.plan.History;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -45,7 +45,7 @@ record AppCommands(
             case "jobs" -> jobs(cib, name);
             case "releases" -> releases(cib, name);
             case AppSpec.MAINTENANCE -> {
-                try (ApplyLock _ = PlatformCommands.lock(environment)) {
+                try (RunLock _ = cluster.lock("app " + command.name())) {
                     new AppMaintenance(cluster, out).run(name, command);
                 }
             }
@@ -84,7 +84,7 @@ record AppCommands(
 
     private void rollOut(Arguments command, String name) throws IOException, InterruptedException {
         Rollout rollout = new Rollout(cluster, name, out::println);
-        try (ApplyLock _ = PlatformCommands.lock(environment)) {
+        try (RunLock _ = cluster.lock("app " + command.name())) {
             if (command.name().equals("restart")) {
                 rollout.restart();
             } else {

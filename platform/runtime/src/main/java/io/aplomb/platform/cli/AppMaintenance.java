@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** The command {@code aplomb app maintenance}. The caller holds the lock of {@code apply}. */
+/** The command {@code aplomb app maintenance}. The caller holds the site's lock. */
 record AppMaintenance(Cluster cluster, PrintStream out) {
     private static final String STANDARD_INPUT = "-";
 

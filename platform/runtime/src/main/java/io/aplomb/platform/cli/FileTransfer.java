@@ -2,6 +2,7 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.daemon.report.ReportCommand;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.remote.Ssh;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A command line for {@code ssh}, with the files of this computer that it names. The command gets
@@ -130,14 +132,14 @@ record FileTransfer(
     /** Runs the command on a machine, and returns its exit code. */
     int run(Ssh ssh) throws IOException, InterruptedException {
         if (files.isEmpty() && bundle.isEmpty()) {
-            return ssh.attach(aplomb(invocation.tokens()));
+            return ssh.attach(aplomb(ssh, invocation.tokens()));
         }
         String directory = lastLine(ssh, CREATE_DIRECTORY, List.of());
         if (!directory.matches("/var/tmp/aplomb-bundle\\.\\w+")) {
             throw new IOException(
                     "the shell of %s prints text after a command".formatted(ssh.machine()));
         }
-        int code = ssh.attach(aplomb(send(ssh, directory)));
+        int code = ssh.attach(aplomb(ssh, send(ssh, directory)));
         List<LocalFile> results = files.stream().filter(each -> each.use() != Use.READ).toList();
         try {
             for (LocalFile each : results) {
@@ -151,10 +153,14 @@ record FileTransfer(
         return code;
     }
 
-    private static List<String> aplomb(List<String> tokens) {
-        List<String> command = new ArrayList<>(tokens);
-        command.addFirst("aplomb");
-        return command;
+    private List<String> aplomb(Ssh ssh, List<String> tokens) {
+        String author =
+                new DaemonCluster(ssh.environment(), _ -> {}).author()
+                        + bundle.map(source -> ":" + source.file().normalize()).orElse("");
+        return Stream.concat(
+                        Stream.of("env", DaemonCluster.AUTHOR + "=" + author, "aplomb"),
+                        tokens.stream())
+                .toList();
     }
 
     /** Sends the files that the command reads, and returns the arguments that name the copies. */

@@ -5,6 +5,7 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
@@ -44,22 +45,23 @@ final class MaintainCommand {
         this.out = out;
     }
 
-    /**
-     * Begins a maintenance, unless the same is in progress. The caller holds the lock of {@code
-     * apply}.
-     */
+    /** Begins a maintenance, unless the same is in progress. */
     void begin(Desired desired, List<String> command, boolean reboot, List<String> paths)
             throws IOException, InterruptedException {
         Optional<Maintenance> last = cluster.local().maintenance().state();
-        if (last.filter(Maintenance::isActive).isPresent()) {
-            Maintenance.Order running = last.orElseThrow().order();
-            if (running.command().equals(command) && running.reboot() == reboot) {
-                return;
-            }
-            throw new IOException(
-                    "another maintenance is in progress; to follow it: aplomb maintain");
+        if (last.filter(Maintenance::isActive)
+                .map(Maintenance::order)
+                .filter(running -> running.command().equals(command) && running.reboot() == reboot)
+                .isPresent()) {
+            return;
         }
-        Maintenance.Order order = order(desired, command, reboot, paths);
+        try (RunLock _ = cluster.lock("maintain")) {
+            commit(desired, last, order(desired, command, reboot, paths));
+        }
+    }
+
+    private void commit(Desired desired, Optional<Maintenance> last, Maintenance.Order order)
+            throws IOException, InterruptedException {
         long nowMs = System.currentTimeMillis();
         Maintenance next =
                 last.map(each -> each.successor(nowMs, order)).orElse(Maintenance.of(nowMs, order));
@@ -67,8 +69,8 @@ final class MaintainCommand {
         out.printf(
                 "Plan: on %s in turn, move the primary and the address, drain, run %s,%s and wait for full redundancy.%n",
                 String.join(", ", machines.subList(next.turn(), machines.size())),
-                ShellQuoting.line(command),
-                reboot ? " reboot," : "");
+                ShellQuoting.line(order.command()),
+                order.reboot() ? " reboot," : "");
         SinglePoints.of(desired.platform())
                 .forEach(each -> out.println("Single point of failure: " + each));
         SwitchoverWarnings.print(cluster, out);
@@ -93,9 +95,7 @@ final class MaintainCommand {
                         "%1$s is unreachable; bring it back, or run: aplomb machine replace %1$s"
                                 .formatted(each.name()));
             }
-            if (!each.name().equals(snapshot.self()) && cluster.machine(each.name()).isApplying()) {
-                throw new IOException("aplomb apply is running on " + each.name());
-            }
+
             machines.add(each.name());
         }
         if (machines.size() == 1) {

@@ -4,10 +4,13 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Applier;
+import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.apply.Terminal;
 import io.aplomb.platform.compile.Desired;
@@ -20,9 +23,10 @@ import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.drill.run.RandomDrill;
 import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.model.Platform;
-import io.aplomb.platform.node.ApplyLock;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -118,8 +122,18 @@ public record PlatformCommands(
             Desired desired = compile(source, site);
             Observed observed =
                     offline ? Observed.nothing("") : new Observer(cluster()).observe(desired);
-            observed.machines().keySet().stream().sorted().forEach(this::checkVersions);
+            observed.machines().keySet().stream()
+                    .filter(machine -> !Backlog.isOffline(observed.snapshot(), machine))
+                    .sorted()
+                    .forEach(this::checkVersions);
             Plan plan = Plan.of(desired, observed, isInLab());
+            if (observed.snapshot().cluster() != null) {
+                Cluster cluster = cluster();
+                plan =
+                        cluster.local()
+                                .read(RunValue.REVISIONS)
+                                .guard(plan, source.revision(desired, cluster.author(), isInLab()));
+            }
             out.print(PlanText.of(site, plan, PlatformSpec.shown(command, desired)));
             code = plan.obstacles().isEmpty() ? code : FAILED;
         }
@@ -165,6 +179,11 @@ public record PlatformCommands(
 
     private int maintain(Arguments command) throws IOException, InterruptedException {
         DaemonCluster cluster = cluster();
+        if (command.has(PlatformSpec.CALL)) {
+            Call call = Json.read(command.value(PlatformSpec.CALL, ""), Call.class);
+            out.println(cluster.local().transport().send(cluster.self(), call));
+            return OK;
+        }
         MaintainCommand maintain = new MaintainCommand(cluster, out);
         List<String> program = command.operands();
         boolean reboot = command.has(PlatformSpec.REBOOT);
@@ -175,13 +194,11 @@ public record PlatformCommands(
         if (!program.isEmpty() || reboot) {
             Source source = source(command);
             Desired desired = compile(source, requireOwnSite(source));
-            try (ApplyLock _ = lock(environment)) {
-                maintain.begin(
-                        desired,
-                        program.isEmpty() ? List.of("true") : program,
-                        reboot,
-                        command.list(PlatformSpec.PAGE));
-            }
+            maintain.begin(
+                    desired,
+                    program.isEmpty() ? List.of("true") : program,
+                    reboot,
+                    command.list(PlatformSpec.PAGE));
         }
         maintain.follow();
         return OK;
@@ -193,22 +210,9 @@ public record PlatformCommands(
         Platform site = requireOwnSite(source);
         warn(source, err);
         requireDaemon(environment);
-        DaemonCluster cluster = cluster();
-        Desired desired = compile(source, site);
-        try (ApplyLock _ = lock(environment)) {
-            String text = Files.readString(source.file());
-            new Applier(cluster, source, desired, options(command), out::println).replace(replaced);
-            recordFile(cluster, text);
-        }
+        new Applier(cluster(), source, compile(source, site), options(command), out::println)
+                .replace(replaced);
         return OK;
-    }
-
-    private void recordFile(DaemonCluster cluster, String text) {
-        try {
-            cluster.local().recordFile(text);
-        } catch (IOException failed) {
-            err.println("Warning: cannot keep the file for reports: " + failed.getMessage());
-        }
     }
 
     private int rebuild(Arguments command) throws IOException, InterruptedException {
@@ -220,9 +224,7 @@ public record PlatformCommands(
                             + "\n  on another computer, rebuild needs a platform file with the new machines: add --file FILE",
                     absent);
         }
-        try (ApplyLock _ = lock(environment)) {
-            new RebuildCommand(cluster(), out).run(command);
-        }
+        new RebuildCommand(cluster(), out).run(command);
         return OK;
     }
 
@@ -236,11 +238,6 @@ public record PlatformCommands(
                 command.list(PlatformSpec.CONFIRM),
                 !command.has(PlatformSpec.NO_ROLLBACK),
                 isInLab());
-    }
-
-    static ApplyLock lock(Map<String, String> environment) throws IOException {
-        return ApplyLock.take(StateDirectory.of(environment).path())
-                .orElseThrow(() -> new IOException("aplomb apply is running on this machine"));
     }
 
     static boolean isConfirmed(List<String> confirmed, String name, String warning) {
@@ -258,15 +255,22 @@ public record PlatformCommands(
         Drill drill = prepareDrill(command, source);
         List<String> pages = command.list(PlatformSpec.PAGE);
         random.ifPresent(each -> out.println("Seed " + each.seed()));
-        Report report =
-                random.isEmpty()
-                        ? drill.run(kinds, command.list(PlatformSpec.SKIP), pages, limit)
-                        : new RandomDrill(drill, source, limit)
-                                .run(
-                                        random.get().seed(),
-                                        random.get().first(),
-                                        random.get().last(),
-                                        pages);
+        try (RunLock lock = new RunLock(cluster(), "drill")) {
+            lockSites(lock, command, source);
+            if (random.isEmpty()) {
+                return show(
+                        drill.run(kinds, command.list(PlatformSpec.SKIP), pages, limit), command);
+            }
+        }
+        // The administrator of a random drill runs commands that take the lock.
+        RandomOptions rounds = random.get();
+        return show(
+                new RandomDrill(drill, source, limit)
+                        .run(rounds.seed(), rounds.first(), rounds.last(), pages),
+                command);
+    }
+
+    private int show(Report report, Arguments command) throws IOException {
         out.print("\n" + ReportText.of(report));
         if (command.has(PlatformSpec.JSON)) {
             Files.writeString(
@@ -276,6 +280,21 @@ public record PlatformCommands(
             Files.writeString(Path.of(command.value(PlatformSpec.HTML, "")), ReportHtml.of(report));
         }
         return report.passed() ? OK : FAILED;
+    }
+
+    private void lockSites(RunLock lock, Arguments command, Source source)
+            throws IOException, InterruptedException {
+        if (!command.has(PlatformSpec.LAB_DIRECTORY)) {
+            lock.take(List.of(cluster().local()));
+            return;
+        }
+        LabControl lab = labs.apply(Path.of(command.value(PlatformSpec.LAB_DIRECTORY, "")));
+        for (Platform site : source.contents().sites()) {
+            lock.take(
+                    site.machines().keySet().stream()
+                            .map(name -> lab.cluster(name).local())
+                            .toList());
+        }
     }
 
     private Drill prepareDrill(Arguments command, Source source)

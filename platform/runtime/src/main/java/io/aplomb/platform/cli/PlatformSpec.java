@@ -29,6 +29,11 @@ public final class PlatformSpec {
     /** The internal option that names the copy of the files that {@code ssh} has brought. */
     static final String BUNDLE = "--bundle";
 
+    /**
+     * The internal option by which {@code machine upgrade} reaches the lock through {@code ssh}.
+     */
+    static final String CALL = "--call";
+
     static final String DEFAULT_FILE = "platform.yaml";
     static final String OFFLINE = "--offline";
     static final String TEMPLATE = "--template";

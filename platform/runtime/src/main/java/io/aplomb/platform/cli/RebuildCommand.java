@@ -7,7 +7,6 @@ import io.aplomb.platform.apply.Observer;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Operation;
 import io.aplomb.platform.model.Platform;
-import io.aplomb.platform.node.ApplyLock;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
@@ -18,7 +17,7 @@ import java.util.List;
 
 /** The command {@code aplomb rebuild}, on one of the new machines. */
 record RebuildCommand(DaemonCluster cluster, PrintStream out) {
-    /** Runs the command. The caller holds the {@link ApplyLock}. */
+    /** Runs the command. */
     void run(Arguments command) throws IOException, InterruptedException {
         long startMs = System.currentTimeMillis();
         Platform site;

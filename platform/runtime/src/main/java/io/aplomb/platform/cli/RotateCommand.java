@@ -10,7 +10,7 @@ import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.PasswordRotation;
-import io.aplomb.platform.node.ApplyLock;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.storage.backup.Destination;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,8 +39,10 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
                 throw CommandFailure.because("specify one name; see: aplomb secret list");
             }
             PlatformCommands.requireDaemon(environment);
-            try (ApplyLock _ = PlatformCommands.lock(environment)) {
-                rotate(names.getFirst(), arguments.confirms("other-clients"));
+            Cluster cluster =
+                    new DaemonCluster(environment, text -> out.println(Applier.INDENT + text));
+            try (RunLock _ = cluster.lock("secret rotate")) {
+                rotate(cluster, names.getFirst(), arguments.confirms("other-clients"));
             }
             return 0;
         } catch (CommandFailure failed) {
@@ -53,10 +55,8 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
         return 1;
     }
 
-    private void rotate(String name, boolean force)
+    private void rotate(Cluster cluster, String name, boolean force)
             throws CommandFailure, IOException, InterruptedException {
-        Cluster cluster =
-                new DaemonCluster(environment, line -> out.println(Applier.INDENT + line));
         for (String destination : cluster.backups().destinations()) {
             if (Destination.keySecret(destination).equals(name)) {
                 changeKey(cluster, destination);

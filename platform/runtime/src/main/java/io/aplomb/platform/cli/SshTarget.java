@@ -1,10 +1,15 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.command.Arguments;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.remote.Installation;
@@ -120,9 +125,48 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 "Plan: install this computer's %s, and restart the daemon, in turn on:%n", version);
         turns.forEach(turn -> out.println("  " + turn.description()));
         requireConsent(command);
-        upgrade.run(turns, command.confirms(RollingUpgrade.PROBLEMS), out::println);
+        try (RunLock lock =
+                new RunLock(new DaemonCluster(environment, out::println), "machine upgrade")) {
+            for (Platform site : file.sites()) {
+                lock(lock, site, machines);
+            }
+            upgrade.run(turns, command.confirms(RollingUpgrade.PROBLEMS), out::println);
+        }
         out.printf(
                 "All machines have %s. To bring the platform up to date: aplomb apply%n", version);
+    }
+
+    /** Version 1.0.0-rc2 has no lock, and a cluster without a quorum may need the upgrade. */
+    private void lock(RunLock lock, Platform site, List<Ssh> all)
+            throws IOException, InterruptedException {
+        try {
+            lock.take(
+                    all.stream()
+                            .filter(ssh -> site.machines().containsKey(ssh.machine()))
+                            .map(SshTarget::client)
+                            .toList());
+        } catch (IOException failed) {
+            if (CallFailedException.Code.of(failed) == CallFailedException.Code.REFUSED) {
+                throw failed;
+            }
+            err.printf(
+                    "Warning: %s cannot be locked, because it has an earlier Aplomb or no quorum; run no other command meanwhile%n",
+                    site.name());
+        }
+    }
+
+    private static MachineClient client(Ssh ssh) {
+        String script = "cd /; echo; aplomb maintain %s \"$1\"".formatted(PlatformSpec.CALL);
+        return new MachineClient(
+                (_, call) -> {
+                    try {
+                        return FileTransfer.lastLine(ssh, script, List.of(Json.write(call)));
+                    } catch (InterruptedException interrupted) {
+                        Thread.currentThread().interrupt();
+                        throw new IOException("the request was interrupted", interrupted);
+                    }
+                },
+                ssh.machine());
     }
 
     private static void requireConsent(Arguments command) throws IOException {

@@ -30,8 +30,8 @@ public record ApplicationClient(Transport transport, String machine) {
     static final Operation<Empty, JobState[]> JOBS =
             new Operation<>("application.jobs", Empty.class, JobState[].class);
 
-    static final Operation<Empty, Texts> BALANCER_FILES =
-            new Operation<>("application.balancer-files", Empty.class, Texts.class);
+    static final Operation<String, Texts> FILES =
+            new Operation<>("application.files", String.class, Texts.class);
     static final Operation<Empty, History> HISTORY =
             new Operation<>("application.history", Empty.class, History.class);
     static final Operation<History, Empty> RECORD =
@@ -81,9 +81,9 @@ public record ApplicationClient(Transport transport, String machine) {
         return List.of(transport.call(machine, JOBS, Operation.EMPTY));
     }
 
-    /** Returns the committed haproxy.cfg of each member that has one, even if it is away. */
-    public Map<String, String> balancerFiles() throws IOException {
-        return transport.call(machine, BALANCER_FILES, Operation.EMPTY).byMachine();
+    /** Returns the committed text of a file on each member that has it, even if that is away. */
+    public Map<String, String> files(String name) throws IOException {
+        return transport.call(machine, FILES, name).byMachine();
     }
 
     /** Returns the releases of the cluster's applications. */
@@ -92,8 +92,7 @@ public record ApplicationClient(Transport transport, String machine) {
     }
 
     /**
-     * Commits a change of the history, unless it changes nothing. The caller holds the {@link
-     * ApplyLock}.
+     * Commits a change of the history, unless it changes nothing. The caller holds the site's lock.
      */
     public void record(UnaryOperator<History> change) throws IOException {
         History known = history();

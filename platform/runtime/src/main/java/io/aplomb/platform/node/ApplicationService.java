@@ -53,10 +53,10 @@ public final class ApplicationService implements DaemonService {
                         .onVoid(ApplicationClient.BUILT, releases::endBuild)
                         .on(ApplicationClient.STATUS, tasks::status)
                         .on(
-                                ApplicationClient.BALANCER_FILES,
-                                _ ->
+                                ApplicationClient.FILES,
+                                name ->
                                         new ApplicationClient.Texts(
-                                                balancerFiles(ResourceStates.latest(store.node()))))
+                                                files(ResourceStates.latest(store.node()), name)))
                         .on(ApplicationClient.LOGS, query -> logs(query).toArray(LogLine[]::new))
                         .on(
                                 ApplicationClient.SECRET,
@@ -84,8 +84,12 @@ public final class ApplicationService implements DaemonService {
     }
 
     public static Map<String, String> balancerFiles(ClusterState state) {
+        return files(state, Desired.HAPROXY);
+    }
+
+    private static Map<String, String> files(ClusterState state, String name) {
         Map<String, String> texts = new HashMap<>();
-        state.documents().find(Desired.HAPROXY).ifPresent(it -> texts.putAll(it.current().texts()));
+        state.documents().find(name).ifPresent(it -> texts.putAll(it.current().texts()));
         texts.keySet().removeIf(machine -> state.membership().find(machine).isEmpty());
         return texts;
     }

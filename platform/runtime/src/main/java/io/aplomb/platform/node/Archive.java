@@ -102,9 +102,16 @@ public final class Archive {
     }
 
     static void write(SourceTree source, String reader, OutputStream target) throws IOException {
+        write(List.of(source), reader, target);
+    }
+
+    static void write(List<SourceTree> sources, String reader, OutputStream target)
+            throws IOException {
         DataOutputStream out = new DataOutputStream(target);
         out.writeUTF(reader);
-        source.walk(new Writer(out));
+        for (SourceTree source : sources) {
+            source.walk(new Writer(out));
+        }
     }
 
     /** Writes an archive for root that has some trees, each in a directory of its own. */

@@ -1,5 +1,7 @@
 package io.aplomb.platform.node;
 
+import com.google.protobuf.ByteString;
+import io.aplomb.base.Bytes;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
@@ -10,23 +12,35 @@ import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.cluster.node.ValueType;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.JournalCodec;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The platform's {@link Journal} in the cluster's replicated state. Thread-safe.
+ * The platform's {@link Journal} and its {@link RunValue}s in the cluster's replicated state.
+ * Thread-safe.
  *
  * @param directory the state directory
  */
 record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
     private static final ValueType<Journal> TYPE =
             ValueType.of("platform", JournalCodec::encode, JournalCodec::decode);
-    private static final String NAME = "journal";
+    private static final String NAME = MachineClient.JOURNAL;
+
+    /** The daemon stores these values as the commands have encoded them. */
+    private static final ValueType<ByteString> RUNS =
+            ValueType.of("run", Function.identity(), Function.identity());
+
+    static <T> T read(ClusterState state, RunValue<T> value) throws IOException {
+        return value.decoder().decode(RUNS.read(state, value.name()).orElse(ByteString.EMPTY));
+    }
 
     /** Returns whether a platform has been applied to a cluster. */
     static boolean exists(ClusterState state) {
@@ -57,9 +71,51 @@ record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
                 addresses);
     }
 
-    void record(Journal journal) throws IOException, InterruptedException {
-        new ReplicatedValue<>(node(), TYPE, NAME)
-                .update(_ -> Optional.of(journal), ReplicatedValue.Option.READ_LATEST);
+    Bytes read(String name) throws IOException, InterruptedException {
+        ClusterState state = ResourceStates.latest(node());
+        return name.equals(NAME)
+                ? MachineClient.encode(TYPE.read(state, NAME).orElse(Journal.EMPTY))
+                : Bytes.of(RUNS.read(state, name).orElse(ByteString.EMPTY).toByteArray());
+    }
+
+    /** Commits a value, and returns false if it is no longer the expected one. */
+    boolean replace(MachineClient.Replacement request) throws IOException, InterruptedException {
+        ClusterState state = ResourceStates.latest(node());
+        String name = request.name();
+        if (name.equals(NAME)) {
+            return TYPE.read(state, NAME)
+                            .orElse(Journal.EMPTY)
+                            .equals(MachineClient.decode(request.expected()))
+                    && new ReplicatedValue<>(node(), TYPE, NAME)
+                            .compareAndSet(state, MachineClient.decode(request.next()));
+        }
+        return RUNS.read(state, name)
+                        .orElse(ByteString.EMPTY)
+                        .equals(ByteString.copyFrom(request.expected().toArray()))
+                && new ReplicatedValue<>(node(), RUNS, name)
+                        .compareAndSet(state, ByteString.copyFrom(request.next().toArray()));
+    }
+
+    boolean isSettled() throws IOException, InterruptedException {
+        try {
+            return node().awaitIdle(Duration.ofSeconds(1)).get();
+        } catch (ExecutionException _) {
+            return false; // such as during an election
+        }
+    }
+
+    /** A failed start has the count INFINITY. */
+    int failures(String resource) throws IOException, InterruptedException {
+        return ResourceStates.latest(node()).cib().childOrEmpty("status").children().stream()
+                .flatMap(node -> node.childOrEmpty("transient_attributes").children().stream())
+                .flatMap(attributes -> attributes.children().stream())
+                .filter(
+                        pair ->
+                                pair.attribute("name", "")
+                                        .startsWith("fail-count-" + resource + "#"))
+                .map(pair -> pair.attribute("value", ""))
+                .mapToInt(count -> count.matches("[0-9]{1,5}") ? Integer.parseInt(count) : 1)
+                .sum();
     }
 
     /**

@@ -19,6 +19,7 @@ import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.network.NetworkClient;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.JournalCodec;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,17 +40,27 @@ public record MachineClient(Transport transport, String machine) {
     public static final Operation<Empty, Alarm[]> ALARMS =
             new Operation<>("platform.alarms", Empty.class, Alarm[].class);
 
-    static final Operation<String, Empty> RECORD_FILE =
-            Operation.of("platform.record-file", String.class);
     static final Operation<Empty, State> STATE =
             new Operation<>("platform.state", Empty.class, State.class);
-    static final Operation<Bytes, Empty> RECORD = Operation.of("platform.record", Bytes.class);
+    static final Operation<String, Bytes> READ =
+            new Operation<>("platform.read", String.class, Bytes.class);
+    static final Operation<Replacement, Boolean> REPLACE =
+            new Operation<>("platform.replace", Replacement.class, Boolean.class);
+    static final Operation<String, Integer> FAILURES =
+            new Operation<>("platform.failures", String.class, Integer.class);
+    static final Operation<Empty, Boolean> SETTLED =
+            new Operation<>("platform.settled", Empty.class, Boolean.class);
+    static final Operation<String, Boolean> WAS_KILLED =
+            new Operation<>("platform.was-killed", String.class, Boolean.class);
     static final Operation<Empty, String> DATABASE_PASSWORD =
             new Operation<>("platform.database-password", Empty.class, String.class);
     static final Operation<String, String> VALKEY_PASSWORD =
             new Operation<>("platform.valkey-password", String.class, String.class);
+
+    /** The request by which the commands of version 1.0.0-rc2 look for another run. */
     static final Operation<Empty, Boolean> APPLYING =
             new Operation<>("platform.applying", Empty.class, Boolean.class);
+
     static final Operation<String[], String[]> SIGNS =
             new Operation<>("platform.signs", String[].class, String[].class);
     static final Operation<Empty, String[]> UNTESTED =
@@ -95,8 +106,11 @@ public record MachineClient(Transport transport, String machine) {
     static final Operation<DrillClearing, Empty> DRILL_CLEAR =
             Operation.of("platform.drill-clear", DrillClearing.class);
 
-    /** Serializes the changes of the journal by steps that run at the same time. */
-    private static final Object JOURNAL_LOCK = new Object();
+    /** The name of the journal among the {@link RunValue}s. */
+    static final String JOURNAL = "journal";
+
+    /** Each refusal means that another step has committed, so few attempts are needed. */
+    private static final int MAX_ATTEMPTS = 50;
 
     /**
      * The committed state of the cluster.
@@ -120,6 +134,8 @@ public record MachineClient(Transport transport, String machine) {
     static Journal decode(Bytes bytes) {
         return JournalCodec.decode(ByteString.copyFrom(bytes.toArray()));
     }
+
+    record Replacement(String name, Bytes expected, Bytes next) {}
 
     record Chunk(String digest, long offset, Bytes content) {}
 
@@ -172,14 +188,54 @@ public record MachineClient(Transport transport, String machine) {
         return transport.call(machine, STATE, EMPTY);
     }
 
-    /**
-     * Commits a change of the journal. The caller holds the {@link ApplyLock}, so its process is
-     * the only writer.
-     */
+    /** Commits a change of the journal by compare-and-set. */
     public void record(UnaryOperator<Journal> change) throws IOException {
-        synchronized (JOURNAL_LOCK) {
-            transport.run(machine, RECORD, encode(change.apply(state().journal())));
+        update(new RunValue<>(JOURNAL, JournalCodec::encode, JournalCodec::decode), change);
+    }
+
+    /** Returns a shared value, with every change that was accepted before the call. */
+    public <T> T read(RunValue<T> value) throws IOException {
+        return value.decoder()
+                .decode(ByteString.copyFrom(transport.call(machine, READ, value.name()).toArray()));
+    }
+
+    /**
+     * Commits a change of a shared value by compare-and-set, unless it changes nothing, and returns
+     * the new value.
+     *
+     * @param change can be called several times
+     */
+    public <T> T update(RunValue<T> value, UnaryOperator<T> change) throws IOException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            Bytes stored = transport.call(machine, READ, value.name());
+            T known = value.decoder().decode(ByteString.copyFrom(stored.toArray()));
+            T next = change.apply(known);
+            Bytes encoded = Bytes.of(value.encoder().apply(next).toByteArray());
+            if (next.equals(known)
+                    || transport.call(
+                            machine, REPLACE, new Replacement(value.name(), stored, encoded))) {
+                return next;
+            }
         }
+        throw new IOException("other commands keep changing the " + value.name());
+    }
+
+    /** Returns the number of failures of a resource since its last cleanup. */
+    public int failures(String resource) throws IOException {
+        return transport.call(machine, FAILURES, resource);
+    }
+
+    /**
+     * Waits for up to a second until the cluster has acted on all changes, and returns whether it
+     * has.
+     */
+    public boolean isSettled() throws IOException {
+        return transport.call(machine, SETTLED, EMPTY);
+    }
+
+    /** Returns whether the machine has stopped a resource with SIGKILL since the last such call. */
+    public boolean wasKilled(String resource) throws IOException {
+        return transport.call(machine, WAS_KILLED, resource);
     }
 
     /** Returns the password of the applications' database account. */
@@ -195,16 +251,6 @@ public record MachineClient(Transport transport, String machine) {
     /** Returns the open alarms and the latest ended ones, as the machine's node knows them. */
     public List<Alarm> alarms() throws IOException {
         return List.of(transport.call(machine, ALARMS, EMPTY));
-    }
-
-    /** Keeps the text of the platform file that has been applied, for {@code aplomb report}. */
-    public void recordFile(String text) throws IOException {
-        transport.run(machine, RECORD_FILE, text);
-    }
-
-    /** Returns whether {@code aplomb apply} is running on the machine. */
-    public boolean isApplying() throws IOException {
-        return transport.call(machine, APPLYING, EMPTY);
     }
 
     /** Returns those {@linkplain Requirement#anyOf signs} that the machine has. */

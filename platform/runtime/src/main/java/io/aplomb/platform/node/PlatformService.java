@@ -1,19 +1,25 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.agent.AgentPaths;
+import io.aplomb.cluster.agent.ForcedStop;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.process.TestedVersions;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.linux.TcpTable;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
+import io.aplomb.platform.plan.Backlog;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The service that answers a {@link MachineClient}. Thread-safe. */
@@ -25,11 +31,19 @@ public final class PlatformService implements DaemonService {
         Releases releases = new Releases(Path.of(Artifact.RELEASES));
         operations
                 .on(MachineClient.STATE, _ -> journal.state())
-                .onVoid(MachineClient.RECORD, bytes -> journal.record(MachineClient.decode(bytes)))
+                .on(MachineClient.READ, journal::read)
+                .on(MachineClient.REPLACE, journal::replace)
+                .on(MachineClient.FAILURES, journal::failures)
+                .on(MachineClient.SETTLED, _ -> journal.isSettled())
+                .on(
+                        MachineClient.WAS_KILLED,
+                        resource -> new ForcedStop(AgentPaths.of("", state), resource).consume())
                 .on(MachineClient.DATABASE_PASSWORD, _ -> journal.databasePassword())
                 .on(MachineClient.UNTESTED, _ -> TestedVersions.untested().toArray(String[]::new))
                 .on(MachineClient.VALKEY_PASSWORD, journal::valkeyPassword)
-                .on(MachineClient.APPLYING, _ -> ApplyLock.isHeld(state))
+                .on(
+                        MachineClient.APPLYING,
+                        _ -> JournalStore.read(journal.node().state(), RunValue.LOCK).isPresent())
                 .on(
                         MachineClient.SIGNS,
                         signs -> LocalSystem.present(List.of(signs)).toArray(String[]::new))
@@ -80,6 +94,16 @@ public final class PlatformService implements DaemonService {
                                         request.file().mount(),
                                         request.file().writer(),
                                         request.delete()));
+    }
+
+    @Override
+    public Map<String, MachineStreams.Service> streams() {
+        return Map.of(ReleaseTransfer.SEND.name(), ReleaseTransfer::serve);
+    }
+
+    /** Returns the work that a state has for the machines that have been offline. */
+    public static Backlog backlog(ClusterState state) throws IOException {
+        return JournalStore.read(state, RunValue.BACKLOG);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.aplomb.platform.compile.Build;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -54,6 +55,8 @@ final class Releases {
 
     /** Each flush waits for the disk, so for more files the whole file system is flushed once. */
     private static final int MAX_SINGLE_FLUSHES = 2_000;
+
+    private static final int RECEIVED_CHUNK_BYTES = 64 << 10;
 
     private final Path root;
 
@@ -181,6 +184,38 @@ final class Releases {
         } else {
             throw new IOException("a part of the copy is missing");
         }
+    }
+
+    /** Writes the archive from which a release was unpacked. */
+    void send(Artifact artifact, OutputStream out) throws IOException {
+        List<SourceTree> trees = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(path(artifact.digest(), "").toRealPath())) {
+            entries.sorted()
+                    .forEach(
+                            entry ->
+                                    trees.add(
+                                            new SourceTree(
+                                                    entry,
+                                                    String.valueOf(entry.getFileName()),
+                                                    false)));
+        }
+        Archive.write(trees, artifact.reader(), out);
+    }
+
+    /** Reads what another machine's {@link #send} writes, verifies it, and unpacks it. */
+    void receive(String digest, InputStream in) throws IOException, InterruptedException {
+        long sizeBytes = 0;
+        byte[] chunk;
+        do {
+            chunk = in.readNBytes(RECEIVED_CHUNK_BYTES);
+            append(digest, sizeBytes, chunk);
+            sizeBytes += chunk.length;
+            if (root.toFile().getUsableSpace() < sizeBytes + RESERVED_BYTES) {
+                delete(path(digest, ".archive"));
+                throw new IOException(root + " has too little free space");
+            }
+        } while (chunk.length == RECEIVED_CHUNK_BYTES);
+        unpack(digest);
     }
 
     /** Verifies a complete archive, and turns it into the directory of its digest. */

@@ -1,12 +1,9 @@
 package io.aplomb.platform.node;
 
-import com.google.protobuf.ByteString;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.cluster.node.ClusterNode;
-import io.aplomb.cluster.node.ReplicatedValue;
-import io.aplomb.cluster.node.ValueType;
 import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.daemon.capability.DaemonContext;
@@ -15,6 +12,7 @@ import io.aplomb.daemon.report.ReportFiles;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -31,9 +29,6 @@ import java.util.stream.Collectors;
  * servers. Thread-safe.
  */
 public final class ReportService implements DaemonService {
-    private static final ValueType<String> FILE =
-            ValueType.of("platform-file", ByteString::copyFromUtf8, ByteString::toStringUtf8);
-    private static final String NAME = "applied";
 
     /** About 2000 lines. The command keeps all files in memory. */
     private static final int TAIL_BYTES = 256 << 10;
@@ -48,11 +43,6 @@ public final class ReportService implements DaemonService {
     public void addHandlers(Operations operations, DaemonContext daemon) {
         JournalStore store = new JournalStore(daemon.state(), daemon.node());
         operations
-                .onVoid(
-                        MachineClient.RECORD_FILE,
-                        text ->
-                                new ReplicatedValue<>(store.node(), FILE, NAME)
-                                        .update(_ -> Optional.of(text)))
                 .on(
                         ReportFiles.LIST,
                         _ -> files(daemon, store.node()).keySet().toArray(String[]::new))
@@ -105,8 +95,10 @@ public final class ReportService implements DaemonService {
 
     /** The path of a webhook or of a heartbeat URL is its credential, so no URL keeps its path. */
     private static String platformFile(ClusterState state) throws IOException {
-        return FILE.read(state, NAME)
+        return JournalStore.read(state, RunValue.REVISIONS).all().reversed().stream()
+                .findFirst()
                 .orElseThrow(() -> new IOException("not recorded yet; run: aplomb apply"))
+                .text()
                 .replaceAll("(https?://[^\\s/\"']+/)[^\\s\"']+", "$1***");
     }
 

@@ -642,14 +642,6 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     }
 
     @Test
-    void secondRunElsewhere_isRefused() throws Exception {
-        apply(SMALL);
-        cluster.applying = "n2";
-
-        assertThatThrownBy(() -> apply(SMALL)).hasMessage("aplomb apply is running on n2");
-    }
-
-    @Test
     void sharedFiles_areMountedBeforeAnInstanceStarts_andUnmountedAfterItStops() throws Exception {
         String shared = SMALL + "files: {on: [n1, n2], disk: /bricks, mount: /srv/documents}\n";
         apply(shared);

@@ -15,6 +15,7 @@ import io.aplomb.api.platform.ProxyStatus.ServerStatus;
 import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.api.platform.SiteStatus;
+import io.aplomb.base.Bytes;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
@@ -25,6 +26,7 @@ import io.aplomb.cluster.pcs.Pcs;
 import io.aplomb.cluster.pcs.PcsRequest;
 import io.aplomb.cluster.pcs.PcsResult;
 import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -33,9 +35,9 @@ import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.network.FakeNetwork;
 import io.aplomb.platform.node.FakeApplications;
-import io.aplomb.platform.node.FakeMachine;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ApplicationOverview;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
@@ -43,7 +45,6 @@ import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -55,6 +56,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -111,9 +114,29 @@ final class FakeCluster implements Cluster {
     /** The beginning of the changes that are refused. */
     String refused = "nothing";
 
+    /** Whether the next change of the platform is refused. */
+    boolean refusesNext;
+
     final Set<String> secrets = new HashSet<>();
 
-    String applying = "";
+    final Map<String, Bytes> values = new ConcurrentHashMap<>();
+    String author = "alice@laptop";
+
+    /** The lines that have been shown outside the output of a step. */
+    final List<String> reported = new CopyOnWriteArrayList<>();
+
+    /** The resources that only SIGKILL ends. */
+    final Set<String> unstoppable = new HashSet<>();
+
+    /** The servers that the balancers have ejected. */
+    final Set<String> ejected = new HashSet<>();
+
+    final Set<String> killed = new HashSet<>();
+
+    /** Whether a change may make requests fail, as some that need a confirmation do. */
+    boolean allowsOutages;
+
+    long pauseMs = 10_000;
 
     boolean active = true;
 
@@ -127,14 +150,14 @@ final class FakeCluster implements Cluster {
 
     Optional<Maintenance> maintenance = Optional.empty();
     private String name = "";
-    private final Map<String, String> addresses = new LinkedHashMap<>();
+    final Map<String, String> addresses = new LinkedHashMap<>();
     private final Set<String> witnesses = new HashSet<>();
 
     /** Whether a witness has been added, and nobody has looked at the cluster's state since. */
     private boolean witnessStarts;
 
     /** The applications' accounts, as the machine and the sign. */
-    private final Set<String> accounts = new HashSet<>();
+    final Set<String> accounts = new HashSet<>();
 
     /** The time at which the last request ends, for each server in maintenance. */
     private final Map<String, Long> drainedAtMs = new HashMap<>();
@@ -145,7 +168,7 @@ final class FakeCluster implements Cluster {
     private Element cib =
             parse(
                     "<cib validate-with='pacemaker-3.9'><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>");
-    private List<Instance> instances = List.of();
+    List<Instance> instances = List.of();
     private boolean serving;
     private long nowMs;
 
@@ -180,13 +203,17 @@ final class FakeCluster implements Cluster {
         if (description.startsWith(refused)) {
             throw new IOException("refused by the test");
         }
+        if (refusesNext && !description.equals("record")) {
+            refusesNext = false;
+            throw new IOException("refused by the test");
+        }
         change.make();
         log.add(description);
         afterChange.accept(description);
         instances = Instance.all(cib);
         boolean nowServing =
                 servers(holder()).stream().anyMatch(each -> each.status().equals("UP"));
-        assertThat(nowServing || !serving || !active)
+        assertThat(nowServing || !serving || !active || allowsOutages)
                 .as("the service continues after: %s", description)
                 .isTrue();
         serving = nowServing;
@@ -228,7 +255,20 @@ final class FakeCluster implements Cluster {
                 && !standby.contains(machine);
     }
 
-    private static String xml(Definition definition) {
+    /** Returns whether no constraint keeps a resource off a machine that is behind. */
+    private boolean mayRun(String id, String machine) {
+        return runsResources(machine)
+                && Definition.find(cib, Backlog.banId(machine))
+                        .filter(
+                                ban ->
+                                        id.matches(
+                                                ban.elements()
+                                                        .getFirst()
+                                                        .attribute("rsc-pattern", "")))
+                        .isEmpty();
+    }
+
+    static String xml(Definition definition) {
         return definition.elements().stream().map(CibWriter::write).collect(Collectors.joining());
     }
 
@@ -236,20 +276,30 @@ final class FakeCluster implements Cluster {
         return files.getOrDefault(machine, Map.of()).getOrDefault(Desired.HAPROXY, "");
     }
 
-    private boolean isHealthy(Instance instance) {
+    boolean isHealthy(Instance instance) {
         String xml = xml(instance.definition());
         return active
                 && !xml.contains("broken")
                 && !xml.contains("absent")
+                && !xml.contains("crashing")
                 && !sick.contains(instance.id())
-                && (instance.machine().isEmpty() || runsResources(instance.machine()))
+                && (instance.machine().isEmpty() || mayRun(instance.id(), instance.machine()))
                 && RELEASE.matcher(xml)
                         .results()
                         .allMatch(
-                                each -> releases.contains(instance.machine() + " " + each.group(1)))
+                                each ->
+                                        releases.contains(
+                                                machineOf(instance) + " " + each.group(1)))
                 && (!xml.contains("DATABASE_HOST")
                         || instance.machine().isEmpty()
                         || balancerText(instance.machine()).contains("listen database"));
+    }
+
+    private String machineOf(Instance instance) {
+        return instance.definition().machines().stream()
+                .filter(each -> mayRun(instance.id(), each))
+                .findFirst()
+                .orElse(instance.machine());
     }
 
     private List<ServerStatus> servers(String balancer) {
@@ -289,8 +339,9 @@ final class FakeCluster implements Cluster {
         long failed = errorsAreProvoked ? 0 : traffic.serverErrors();
         var outcomes =
                 new ProxyStatus.Outcomes(traffic.requests() - traffic.serverErrors(), failed, 0);
+        String ejection = ejected.contains(server) ? "5 failures" : "";
         return new ServerStatus(
-                server, address, status, "", 1, false, 0, 0, 0, 0, traffic, "", outcomes);
+                server, address, status, "", 1, false, 0, 0, 0, 0, traffic, ejection, outcomes);
     }
 
     @Override
@@ -376,7 +427,7 @@ final class FakeCluster implements Cluster {
                 Map.of());
     }
 
-    private ResourceStatus status(Instance instance) {
+    ResourceStatus status(Instance instance) {
         String id = instance.id();
         if (xml(instance.definition()).contains("absent")) {
             String trouble = id + " start on n1 returned 'not installed' (no such program)";
@@ -386,8 +437,8 @@ final class FakeCluster implements Cluster {
             String trouble = id + " start on n1 returned 'error' (exited with status 2)";
             return new ResourceStatus(id, "", "", "Stopped", List.of(), true, trouble);
         }
-        String machine = instance.machine().isEmpty() ? holder() : instance.machine();
-        return started(id, runsResources(machine) ? machine : "");
+        String machine = machineOf(instance);
+        return started(id, mayRun(id, machine) ? machine : "");
     }
 
     private static ResourceStatus started(String id, String machine) {
@@ -433,112 +484,16 @@ final class FakeCluster implements Cluster {
 
     @Override
     public MachineClient machine(String machine) {
-        return new Machine(machine).client();
+        return offline.contains(machine)
+                ? new MachineClient(
+                        (_, _) -> {
+                            throw CallFailedException.unavailable(machine + " does not answer");
+                        },
+                        machine)
+                : new FakeMember(this, machine).client();
     }
 
-    private final class Machine implements FakeMachine {
-        private final String machine;
-
-        Machine(String machine) {
-            this.machine = machine;
-        }
-
-        @Override
-        public MachineClient.State state() throws IOException {
-
-            return new MachineClient.State(
-                    configuration(), secrets, MachineClient.encode(journal), addresses);
-        }
-
-        @Override
-        public String name() {
-            return machine;
-        }
-
-        @Override
-        public FakeNetwork network() {
-            return network;
-        }
-
-        @Override
-        public FakeApplications applications() {
-            return applications;
-        }
-
-        @Override
-        public Map<String, String> balancerFiles() {
-            return files.keySet().stream()
-                    .collect(Collectors.toMap(each -> each, FakeCluster.this::balancerText));
-        }
-
-        @Override
-        public Optional<Maintenance> maintenance() {
-            return maintenance;
-        }
-
-        @Override
-        public void record(Maintenance next) throws IOException {
-            FakeCluster.this.change(
-                    "%s %s".formatted(next.machine(), next.stage()),
-                    () -> maintenance = Optional.of(next));
-        }
-
-        @Override
-        public boolean isApplying() {
-            return applying.equals(machine);
-        }
-
-        @Override
-        public boolean has(String sign) {
-            return FakeCluster.this.has(machine, sign);
-        }
-
-        @Override
-        public boolean isHealthy(URI page) {
-            return instances.stream()
-                    .anyMatch(
-                            each -> each.health().equals(page) && FakeCluster.this.isHealthy(each));
-        }
-
-        @Override
-        public Optional<String> addressProblem(String address) {
-            return Optional.of("the host 02:00:00:00:00:01 uses it")
-                    .filter(_ -> address.equals(ROUTER));
-        }
-
-        @Override
-        public void record(Journal next) throws IOException {
-            FakeCluster.this.change("record", () -> journal = next);
-        }
-
-        @Override
-        public void unpack(String digest) throws IOException {
-            FakeCluster.this.change(
-                    "upload to " + machine, () -> releases.add(machine + " " + digest));
-        }
-
-        @Override
-        public void prune(List<String> kept) {
-            releases.removeIf(
-                    each ->
-                            each.startsWith(machine + " ")
-                                    && !kept.contains(each.substring(machine.length() + 1)));
-        }
-
-        @Override
-        public void createAccount(String name, int id) throws IOException {
-            FakeCluster.this.change(
-                    "account on " + machine,
-                    () -> accounts.add(machine + " user:" + name + ":" + id));
-        }
-
-        @Override
-        public void change(String description) throws IOException {
-            FakeCluster.this.change(description, () -> {});
-        }
-    }
-
-    private boolean has(String machine, String sign) {
+    boolean has(String machine, String sign) {
         if (sign.startsWith("user:app-")) {
             return accounts.contains(machine + " " + sign);
         }
@@ -557,6 +512,7 @@ final class FakeCluster implements Cluster {
     public Map<String, Map<String, String>> files() {
         Map<String, Map<String, String>> copy = new HashMap<>();
         files.forEach((machine, texts) -> copy.put(machine, Map.copyOf(texts)));
+        copy.keySet().removeAll(offline);
         return copy;
     }
 
@@ -673,6 +629,9 @@ final class FakeCluster implements Cluster {
                     assertThat(Health.servers(snapshot(), each))
                             .as("the requests to %s", each.id())
                             .allMatch(server -> server.status().traffic().sessions() == 0);
+                    if (unstoppable.contains(each.id())) {
+                        killed.add(each.id());
+                    }
                 }
             }
             cib = parse(CibWriter.write(pushed));
@@ -682,6 +641,7 @@ final class FakeCluster implements Cluster {
     private void delete(ClusterChange.Delete change) {
         instances.stream()
                 .filter(each -> each.id().equals(change.id()) && !offline.contains(each.machine()))
+                .filter(_ -> !allowsOutages)
                 .forEach(each -> assertThat(Health.servers(snapshot(), each)).isEmpty());
         change.commands().forEach(this::pcs);
     }
@@ -724,13 +684,23 @@ final class FakeCluster implements Cluster {
     }
 
     @Override
+    public String author() {
+        return author;
+    }
+
+    @Override
+    public void report(String line) {
+        reported.add(line);
+    }
+
+    @Override
     public long nowMs() {
         return nowMs;
     }
 
     @Override
     public void pause() {
-        nowMs += 10_000;
+        nowMs += pauseMs;
         afterPause.run();
     }
 }

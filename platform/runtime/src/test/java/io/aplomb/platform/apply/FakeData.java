@@ -121,8 +121,8 @@ final class FakeData {
         }
         String primary = set.primary().isEmpty() ? set.nodes().getFirst() : set.primary();
         return new DatabaseStatus(
-                "database",
-                "postgresql",
+                set.name(),
+                set.engine(),
                 1,
                 isUp(primary) ? DatabasePhase.SERVING : DatabasePhase.ELECTING,
                 primary,

@@ -2,12 +2,16 @@ package io.aplomb.platform.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.plan.Plan;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A platform file in a directory, which is applied to a {@link FakeCluster}. */
 final class FakePlatform {
@@ -26,6 +30,8 @@ final class FakePlatform {
     final FakeCluster cluster = new FakeCluster("n1");
     final List<String> printed = new ArrayList<>();
     final Set<String> confirmed = new HashSet<>();
+    boolean confirmsAll;
+    Consumer<String> afterLine = _ -> {};
     private final Path directory;
 
     /** Builds the platform of {@link #FILE}. */
@@ -47,18 +53,36 @@ final class FakePlatform {
                 Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
         Applier.Options options =
                 new Applier.Options(
-                        each -> confirmed.contains(each.name()), List.of(), true, false);
+                        each -> confirmsAll || confirmed.contains(each.name()),
+                        List.of(),
+                        true,
+                        false);
         new Applier(
                         cluster,
                         source,
                         source.compile(source.contents().main()),
                         options,
-                        printed::add)
+                        line -> {
+                            printed.add(line);
+                            afterLine.accept(line);
+                        })
                 .replace(Set.of(replaced));
         return printed.stream()
                 .filter(line -> line.startsWith("["))
                 .map(line -> line.replaceAll("^\\[.*?] | \\([0-9a-f]{16}\\)$", ""))
                 .toList();
+    }
+
+    /** Writes another version of the application's files. */
+    void release(String text) throws IOException {
+        Files.writeString(directory.resolve("web/server"), text);
+    }
+
+    Plan plan(String yaml) throws Exception {
+        Source source =
+                Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
+        Desired desired = source.compile(source.contents().main());
+        return Plan.of(desired, new Observer(cluster).observe(desired), false);
     }
 
     void assertConverged(String yaml) throws Exception {

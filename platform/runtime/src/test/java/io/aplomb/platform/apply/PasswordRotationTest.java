@@ -172,13 +172,28 @@ class PasswordRotationTest {
     }
 
     @Test
-    void machineThatIsAway_preventsEveryChange() throws Exception {
+    void machineInStandby_preventsEveryChange() throws Exception {
         build("mariadb");
-        cluster.offline.add("n2");
+        cluster.standby.add("n2");
         cluster.log.clear();
 
-        assertThatThrownBy(() -> rotate(false)).hasMessageContaining("its machine is away");
+        assertThatThrownBy(() -> rotate(false)).hasMessageContaining("neither online nor offline");
 
         assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
+    void machineThatIsOffline_isLeftOut() throws Exception {
+        build("mariadb");
+        cluster.offline.add("n2");
+        cluster.allowsOutages = true; // the balancers hold the requests for the last instance
+        cluster.afterChange = _ -> {};
+
+        rotate(false);
+
+        assertThat(cluster.data.password).isEqualTo(2);
+        assertThat(cluster.log)
+                .contains("resource restart web-n1-8080")
+                .doesNotContain("resource restart web-n2-8080");
     }
 }

@@ -284,8 +284,7 @@ class RebuildTest {
         applier(FILE).apply();
 
         assertThat(cluster.log)
-                .containsExactly(
-                        "record", "backup set state", "backup run state", "record", "history");
+                .containsExactly("backup set state", "backup run state", "record", "history");
         String after = includedDirectory();
         assertThat(after).isNotEqualTo(before);
         assertThat(cluster.releases)

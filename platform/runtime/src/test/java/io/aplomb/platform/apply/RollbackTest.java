@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.aplomb.base.net.InternalPort;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests changes that fail on a {@link FakeCluster}, and what {@code apply} says about them. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -55,8 +60,7 @@ class RollbackTest {
     }
 
     @Test
-    void addressThatFailsToStart_isUndone_orFailsEachRunUntilTheFormerFileIsApplied()
-            throws Exception {
+    void addressThatFailsToStart_isUndone_alsoByTheRunAfterAKill() throws Exception {
         String before = cluster.configuration();
         String failing = FILE.replace("2.100", "2.101, move: broken");
         platform.confirmed.add("address");
@@ -64,13 +68,12 @@ class RollbackTest {
                 .hasMessageContainingAll("the move has failed", "have been rolled back");
         assertThat(cluster.configuration()).isEqualTo(before);
 
-        cluster.killedAfter = 0;
+        cluster.killedAfter = 1;
         assertThatThrownBy(() -> platform.apply(failing)).isInstanceOf(FakeCluster.Killed.class);
         cluster.killedAfter = -1;
         platform.confirmed.clear();
         assertThatThrownBy(() -> platform.apply(failing))
-                .hasMessageContaining("no machine has the entry address");
-        platform.apply(FILE);
+                .hasMessageContainingAll("no machine has the entry address", "rolled back");
         assertThat(cluster.configuration()).isEqualTo(before);
     }
 
@@ -117,14 +120,16 @@ class RollbackTest {
 
         assertThatThrownBy(() -> platform.apply(next))
                 .hasMessageNotContaining("rolled back")
-                .hasMessageEndingWith(
-"""
-whatever they have done stays:
-  admit 192.0.2.15 to the internal ports
-  add n4 to the cluster
-  add a replica on n4
-  remove the database server on n2\
-""");
+                .hasMessageContaining(
+                        """
+                        whatever they have done stays:
+                          admit 192.0.2.15 to the internal ports
+                          add n4 to the cluster
+                          add a replica on n4
+                          remove the database server on n2
+                        The platform differs from the former file, whose plan is:
+                          add a replica on n2
+                        """);
     }
 
     @Test
@@ -183,5 +188,140 @@ whatever they have done stays:
             }
         }
         assertThat(platform.apply(EVERYTHING)).isEmpty();
+    }
+
+    @Test
+    void firewall_needsAConfirmationToTurnOff_andIsOnAfterTheRollback() throws Exception {
+        NetworkPolicy before = cluster.network.policy().orElseThrow();
+        String next =
+                FILE.replace("postgresql,", "postgresql, settings: {work_mem: 8MB},")
+                                .replace("./server", "./broken")
+                        + "network: {firewall: false}";
+
+        assertThatThrownBy(() -> platform.apply(next)).hasMessageContaining("--confirm firewall");
+        platform.confirmed.add("firewall");
+        assertThatThrownBy(() -> platform.apply(next)).hasMessageContaining("rolled back");
+
+        assertThat(cluster.network.policy()).contains(before);
+        platform.assertConverged(FILE);
+    }
+
+    @Test
+    void rollbackThatStops_stillTurnsTheFirewallOn() {
+        platform.confirmed.add("firewall");
+        cluster.afterChange = _ -> cluster.sick.add("web-n1-8080");
+
+        assertThatThrownBy(
+                        () ->
+                                platform.apply(
+                                        FILE.replace("./server", "./other")
+                                                + "network: {firewall: false}"))
+                .hasMessageContaining("The rollback has stopped");
+
+        assertThat(cluster.network.policy().orElseThrow().firewall()).isTrue();
+    }
+
+    @Test
+    void rollback_keepsANewEncryption_andTheClosedPortOfANewServer_butNoNewClient() {
+        String next =
+                FILE.replace("./server", "./broken")
+                        + "valkey: {on: [n1, n2], ports: {web: 7000}}\nnetwork: {encrypt: true, allow: {database: 10.0.0.2}}";
+
+        assertThatThrownBy(() -> platform.apply(next))
+                .hasMessageContainingAll(
+                        "is partial", "whose plan is", "remove the WireGuard tunnel");
+
+        NetworkPolicy policy = cluster.network.policy().orElseThrow();
+        assertThat(policy.encryption()).isEqualTo(NetworkPolicy.Encryption.ON);
+        assertThat(policy.portsOf("n1")).contains(InternalPort.tcp(7000), InternalPort.tcp(5432));
+    }
+
+    @Test
+    void inverseWithoutAnEffect_isFoundByThePlanOfTheFormerFile() {
+        platform.afterLine =
+                line -> {
+                    if (line.startsWith("[rollback]")) {
+                        Objects.requireNonNull(cluster.files.get("n2"))
+                                .merge(Desired.HAPROXY, "# changed\n", String::concat);
+                    }
+                };
+
+        assertThatThrownBy(() -> platform.apply(FILE.replace("./server", "./broken")))
+                .hasMessageNotContaining("rolled back")
+                .hasMessageEndingWith("whose plan is:\n  update haproxy.cfg on n2");
+    }
+
+    @Test
+    void faultyVersion_killedAtAnyChange_isRefusedByTheRepetition() throws Exception {
+        String faulty = FILE.replace("./server", "./faulty");
+        String before = cluster.configuration();
+        assertThatThrownBy(() -> platform.apply(faulty)).hasMessageContaining("rolled back");
+
+        for (int change = cluster.log.size() - 1; change >= 0; change--) {
+            cluster.killedAfter = change;
+            assertThatThrownBy(() -> platform.apply(faulty)).isInstanceOf(FakeCluster.Killed.class);
+            cluster.killedAfter = -1;
+
+            assertThatThrownBy(() -> platform.apply(faulty))
+                    .hasMessageContainingAll("the new version has failed", "rolled back");
+            assertThat(cluster.configuration()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void correctedFileThatFailsToo_returnsToTheVersionBeforeTheKilledRun() throws Exception {
+        cluster.afterChange =
+                change ->
+                        cluster.killedAfter =
+                                change.contains("cib-push") ? cluster.log.size() - 1 : -1;
+        assertThatThrownBy(() -> platform.apply(FILE.replace("./server", "./broken")))
+                .isInstanceOf(FakeCluster.Killed.class);
+        cluster.afterChange = _ -> {};
+        cluster.killedAfter = -1;
+
+        assertThatThrownBy(() -> platform.apply(FILE.replace("./server", "./broken --again")))
+                .hasMessageContaining("rolled back");
+
+        platform.assertConverged(FILE);
+    }
+
+    @Test
+    void newVersionThatIsEjected_failsItsComparison() {
+        cluster.ejected.add("n1-8080");
+
+        assertThatThrownBy(() -> platform.apply(FILE.replace("./server", "./other")))
+                .hasMessageContainingAll("has ejected it: 5 failures", "rolled back");
+    }
+
+    /** With the second command, the cluster restarts the program without a pause. */
+    @ParameterizedTest
+    @ValueSource(strings = {"./crashing", "./crashing-again"})
+    void commandThatExitsAtOnce_failsAfterThreeAttempts(String command) throws Exception {
+        cluster.pauseMs = 1_000;
+        cluster.requestMs = 0;
+        long startMs = cluster.nowMs();
+
+        assertThatThrownBy(() -> platform.apply(FILE.replace("./server", command)))
+                .hasMessageContainingAll("failed at once, 3 times", "status 2", "rolled back");
+
+        assertThat(cluster.nowMs() - startMs).isLessThan(10_000);
+        platform.assertConverged(FILE);
+    }
+
+    @Test
+    void longWaitAndForcedKill_areReported_andNothingElse() throws Exception {
+        cluster.requestMs = 0;
+        platform.apply(FILE.replace("./server", "./other"));
+        assertThat(cluster.reported).isEmpty();
+
+        cluster.requestMs = 15_000;
+        cluster.unstoppable.add("web-n2-8080");
+        platform.apply(FILE);
+
+        assertThat(cluster.reported)
+                .containsExactly(
+                        "waiting, because for the balancer on n1, web-n1-8080 still has requests",
+                        "waiting, because for the balancer on n1, web-n2-8080 still has requests",
+                        "Warning: web-n2-8080 did not end within its stop-timeout, and was killed");
     }
 }

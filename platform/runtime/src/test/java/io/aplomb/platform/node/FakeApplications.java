@@ -45,8 +45,8 @@ public final class FakeApplications {
                 .on(ApplicationClient.STATUS, task -> status(machine, task))
                 .on(ApplicationClient.LOGS, query -> query.newest(output).toArray(LogLine[]::new))
                 .on(
-                        ApplicationClient.BALANCER_FILES,
-                        _ -> new ApplicationClient.Texts(machine.balancerFiles()))
+                        ApplicationClient.FILES,
+                        name -> new ApplicationClient.Texts(machine.files(name)))
                 .on(ApplicationClient.HISTORY, _ -> history)
                 .on(ApplicationClient.JOBS, _ -> jobs.toArray(JobState[]::new))
                 .onVoid(

@@ -1,9 +1,11 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.base.Bytes;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.network.FakeNetwork;
 import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -16,7 +18,14 @@ public interface FakeMachine {
 
     String name();
 
-    boolean isApplying();
+    /** Returns the stored form of the values that the runs share, by name. */
+    Map<String, Bytes> values();
+
+    boolean hasFailed(String resource);
+
+    boolean isSettled();
+
+    boolean wasKilled(String resource);
 
     boolean has(String sign);
 
@@ -24,6 +33,8 @@ public interface FakeMachine {
 
     /** Returns why it cannot take an address. */
     Optional<String> addressProblem(String address);
+
+    Journal journal();
 
     void record(Journal journal) throws IOException;
 
@@ -41,11 +52,34 @@ public interface FakeMachine {
 
     FakeNetwork network();
 
-    /** Returns the haproxy.cfg of each machine of the cluster. */
-    Map<String, String> balancerFiles();
+    /** Returns the text of a file on each machine of the cluster. */
+    Map<String, String> files(String name);
 
     /** Makes a change that leaves no trace in the fake. */
     void change(String description) throws IOException;
+
+    private Bytes read(String name) throws IOException {
+        return name.equals(MachineClient.JOURNAL)
+                ? MachineClient.encode(journal())
+                : values().getOrDefault(name, Bytes.EMPTY);
+    }
+
+    /** The renewals of the lock come from another thread, and are no changes of the platform. */
+    private boolean replace(MachineClient.Replacement request) throws IOException {
+        String name = request.name();
+        synchronized (values()) {
+            if (!read(name).equals(request.expected())) {
+                return false;
+            }
+            values().put(name, request.next());
+        }
+        if (name.equals(MachineClient.JOURNAL)) {
+            record(MachineClient.decode(request.next()));
+        } else if (name.equals(RunValue.ROLLBACK.name()) || name.equals(RunValue.BACKLOG.name())) {
+            change("record");
+        }
+        return true;
+    }
 
     /** Returns a client of this machine. */
     default MachineClient client() {
@@ -53,7 +87,9 @@ public interface FakeMachine {
                 applications()
                         .operations(this)
                         .on(MachineClient.STATE, _ -> state())
-                        .on(MachineClient.APPLYING, _ -> isApplying())
+                        .on(MachineClient.FAILURES, resource -> hasFailed(resource) ? 1 : 0)
+                        .on(MachineClient.SETTLED, _ -> isSettled())
+                        .on(MachineClient.WAS_KILLED, this::wasKilled)
                         .on(
                                 MachineClient.SIGNS,
                                 signs ->
@@ -66,7 +102,8 @@ public interface FakeMachine {
                                         new MachineClient.Problem(
                                                 Optional.of(page.address() + " is refused")
                                                         .filter(_ -> !isHealthy(page.address()))))
-                        .onVoid(MachineClient.RECORD, bytes -> record(MachineClient.decode(bytes)))
+                        .on(MachineClient.READ, this::read)
+                        .on(MachineClient.REPLACE, this::replace)
                         .on(
                                 MaintenanceClient.STATE,
                                 _ -> new MaintenanceClient.Known(maintenance()))

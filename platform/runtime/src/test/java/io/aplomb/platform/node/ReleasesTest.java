@@ -19,6 +19,7 @@ import io.aplomb.testkit.SystemTest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -303,5 +305,50 @@ class ReleasesTest {
         assertThat(log).content().isEqualTo("nobody\nnobody\n");
         assertThat(root).isEmptyDirectory();
         assertThat(source.resolve("run")).exists();
+    }
+
+    @Test
+    void unpackedRelease_reachesAnotherMachine_unlessItIsIncomplete() throws Exception {
+        Files.createSymbolicLink(source.resolve("lib/link"), source.resolve("run"));
+        String digest = digest(source);
+        upload(source, digest);
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        releases.send(new Artifact("app", READER, digest, "app", true), sent);
+        Path other = directory.resolve("other/releases");
+
+        assertThatThrownBy(
+                        () ->
+                                new Releases(other)
+                                        .receive(
+                                                digest,
+                                                new ByteArrayInputStream(
+                                                        sent.toByteArray(), 0, sent.size() - 1)))
+                .isInstanceOf(IOException.class);
+        assertThat(other.resolve(digest)).doesNotExist();
+
+        new Releases(other).receive(digest, new ByteArrayInputStream(sent.toByteArray()));
+        assertThat(other.resolve(digest + "/app/lib/large"))
+                .hasSameBinaryContentAs(source.resolve("lib/large"));
+    }
+
+    @Test
+    void unpackedBundle_isSentWithItsDigest() throws Exception {
+        Archive.Content bundle =
+                out ->
+                        Archive.write(
+                                new TreeMap<>(
+                                        Map.of(
+                                                "platform",
+                                                tree(source.resolve("run")),
+                                                "0a-1",
+                                                tree(source))),
+                                out);
+        Artifact artifact =
+                new Artifact(
+                        Artifact.PLATFORM_FILE, "root", Archive.digest(bundle), "platform", false);
+        client.upload(bundle, artifact, _ -> {});
+
+        assertThat(Archive.digest(out -> releases.send(artifact, out)))
+                .isEqualTo(artifact.digest());
     }
 }

@@ -186,6 +186,10 @@ final class PlatformLab {
         }
     }
 
+    Cluster cluster(String machine) throws Exception {
+        return LabPlatforms.cluster(lab(), machine);
+    }
+
     Path disk(String computer) throws IOException {
         return lab().resolve(computer).resolve("root");
     }

@@ -1,0 +1,89 @@
+package io.aplomb.platform.plan;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.LocalFiles;
+import io.aplomb.platform.file.PlatformReader;
+import io.aplomb.platform.model.Alerts;
+import io.aplomb.platform.model.LabPart;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+
+/**
+ * A platform file that has been applied completely, with all that is needed to plan it again.
+ * Immutable.
+ *
+ * @param author who has applied which copy of it, as {@code USER@COMPUTER:PATH}
+ * @param timeMs milliseconds since the epoch
+ * @param lab the optional parts that a lab has kept; empty outside a lab
+ */
+public record Revision(
+        String author, long timeMs, String text, LocalFiles files, Optional<Set<LabPart>> lab) {
+    /** Returns the revision that a compiled file becomes. */
+    public static Revision of(
+            String author,
+            long timeMs,
+            String text,
+            Map<String, String> texts,
+            Desired desired,
+            boolean inLab) {
+        Set<Artifact> artifacts = new HashSet<>();
+        desired.artifacts().values().forEach(artifacts::addAll);
+        Set<LabPart> kept = EnumSet.noneOf(LabPart.class);
+        desired.platform().backups().ifPresent(_ -> kept.add(LabPart.BACKUPS));
+        if (!desired.platform().alerts().equals(Alerts.NONE)) {
+            kept.add(LabPart.ALERTS);
+        }
+        return new Revision(
+                author,
+                timeMs,
+                text,
+                new LocalFiles(artifacts, texts),
+                inLab ? Optional.of(kept) : Optional.empty());
+    }
+
+    /**
+     * Compiles the site of a machine, unless the file lacks it or this version refuses the file.
+     */
+    public Optional<Desired> compile(String machine) {
+        return PlatformReader.read("", text, _ -> true, new Diagnostics())
+                .flatMap(file -> file.siteOf(machine))
+                .map(site -> Desired.of(lab.map(site::inLab).orElse(site), files));
+    }
+
+    /** Returns the value of each key, by its dotted path, and the content of each local file. */
+    Map<String, String> values() {
+        Map<String, String> values = new TreeMap<>();
+        YamlReader yaml = new YamlReader("", new Diagnostics());
+        yaml.parse(text).ifPresent(root -> addValues(yaml, "", root, values));
+        for (Artifact artifact : files.artifacts()) {
+            if (!artifact.source().equals(Artifact.PLATFORM_FILE)) {
+                values.merge(
+                        "the content of " + artifact.source(),
+                        artifact.digest(),
+                        (one, other) -> one.compareTo(other) < 0 ? one : other);
+            }
+        }
+        files.texts().forEach((name, content) -> values.put("the content of " + name, content));
+        return values;
+    }
+
+    private static void addValues(
+            YamlReader yaml, String path, Node node, Map<String, String> values) {
+        if (node instanceof MappingNode) {
+            String prefix = path.isEmpty() ? "" : path + ".";
+            yaml.entries(node, path)
+                    .forEach((key, entry) -> addValues(yaml, prefix + key, entry.value(), values));
+        } else {
+            values.put(path, yaml.texts(node, path).toString());
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.time.Loop;
+import io.aplomb.platform.maintenance.Maintenance;
+import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.plan.Run;
+import io.aplomb.platform.plan.RunValue;
+import io.aplomb.storage.backup.JobReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The lock of one command on one or two sites. The command renews its {@link Run} in each site's
+ * store. Another command watches that value: it is refused if the value changes, and takes the lock
+ * over if it stays the same for a lease, so no two clocks are compared. Not thread-safe.
+ */
+public final class RunLock implements AutoCloseable {
+    /** The time for which a holder that has died keeps the lock. It outlasts an election. */
+    static final Duration LEASE = Duration.ofSeconds(15);
+
+    private static final Duration RENEWAL = Duration.ofSeconds(2);
+    private static final Logger LOG = LoggerFactory.getLogger(RunLock.class);
+
+    private final Cluster cluster;
+    private final Run own;
+    private final Thread owner = Thread.currentThread();
+    private final Thread atExit = new Thread(this::release);
+    private final Queue<Site> sites = new ConcurrentLinkedQueue<>();
+
+    private record Site(List<MachineClient> machines, Loop renewals) {}
+
+    private interface Request<T> {
+        T send(MachineClient machine) throws IOException;
+    }
+
+    /**
+     * Prepares the lock, without taking it. The calling thread is interrupted if it loses the lock.
+     *
+     * @param cluster provides the author, the clock and the output
+     */
+    public RunLock(Cluster cluster, String command) {
+        this.cluster = cluster;
+        this.own =
+                new Run(
+                        UUID.randomUUID().toString(),
+                        command,
+                        cluster.author(),
+                        System.currentTimeMillis(),
+                        0);
+    }
+
+    /**
+     * Takes the lock of a site. This blocks for up to a lease if another run has it.
+     *
+     * @param machines of that site; each request goes to the first that answers
+     * @throws CallFailedException with the code {@code REFUSED} if another command is running
+     */
+    public void take(List<MachineClient> machines) throws IOException, InterruptedException {
+        Run first = claim(machines, Optional.empty());
+        if (!isOwn(first)) {
+            Optional<String> _ =
+                    cluster.poll(
+                            LEASE,
+                            () ->
+                                    send(machines, machine -> machine.read(RunValue.LOCK))
+                                            .filter(first::equals)
+                                            .map(
+                                                    _ ->
+                                                            "aplomb %s, started by %s, has the lock and seems to have died"
+                                                                    .formatted(
+                                                                            first.command(),
+                                                                            first.author())));
+            Run holder = claim(machines, Optional.of(first));
+            if (!isOwn(holder)) {
+                throw CallFailedException.refused(
+                        holder.description() + "; wait until it has ended");
+            }
+        }
+        // The daemons carry out a maintenance, so its own state is its lock.
+        Optional<Maintenance> maintenance =
+                send(machines, machine -> machine.maintenance().state())
+                        .filter(Maintenance::isActive);
+        if (maintenance.isPresent()) {
+            release(machines);
+            throw CallFailedException.refused(
+                    "a maintenance is in progress since %s, now on %s; to follow it: aplomb maintain; to end it: aplomb maintain --cancel"
+                            .formatted(
+                                    JobReport.time(maintenance.get().startMs()),
+                                    maintenance.get().machine()));
+        }
+        if (sites.isEmpty()) {
+            Runtime.getRuntime().addShutdownHook(atExit);
+        }
+        Loop renewals =
+                new Loop("lock", () -> renew(machines), RENEWAL::toMillis)
+                        .startingAfter(RENEWAL)
+                        .expectingOutages();
+        sites.add(new Site(machines, renewals));
+        renewals.start();
+    }
+
+    private boolean isOwn(Run run) {
+        return run.id().equals(own.id());
+    }
+
+    /** Takes the lock if it is free or has an expired holder, and returns its holder. */
+    private Run claim(List<MachineClient> machines, Optional<Run> expired) throws IOException {
+        return update(
+                        machines,
+                        known ->
+                                known.isEmpty() || known.equals(expired) ? Optional.of(own) : known)
+                .orElseThrow();
+    }
+
+    void renew(List<MachineClient> machines) throws IOException {
+        Optional<Run> holder =
+                update(machines, known -> known.map(run -> isOwn(run) ? run.renewed() : run));
+        if (holder.filter(this::isOwn).isEmpty()
+                && sites.stream().anyMatch(site -> !site.renewals().isStopped())) {
+            cluster.report(
+                    "Error: this command stops, because it has lost the lock to another one");
+            owner.interrupt();
+            sites.forEach(site -> site.renewals().stop());
+        }
+    }
+
+    private static Optional<Run> update(
+            List<MachineClient> machines, UnaryOperator<Optional<Run>> change) throws IOException {
+        return send(machines, machine -> machine.update(RunValue.LOCK, change));
+    }
+
+    private static <T> T send(List<MachineClient> machines, Request<T> request) throws IOException {
+        for (MachineClient machine : machines.subList(0, machines.size() - 1)) {
+            try {
+                return request.send(machine);
+            } catch (IOException unavailable) {
+                LOG.debug("{}: {}", machine.machine(), unavailable.getMessage());
+            }
+        }
+        return request.send(machines.getLast());
+    }
+
+    private void release() {
+        sites.forEach(site -> site.renewals().stop());
+        sites.forEach(site -> release(site.machines()));
+    }
+
+    private void release(List<MachineClient> machines) {
+        try {
+            Optional<Run> _ = update(machines, known -> known.filter(run -> !isOwn(run)));
+        } catch (IOException unavailable) {
+            LOG.debug("the lock ends with its lease: {}", unavailable.getMessage());
+        }
+    }
+
+    /** Releases the lock of each site. */
+    @Override
+    public void close() {
+        release();
+        sites.clear();
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException _) {
+            // The process is ending.
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.host.time.Loop;
+
+/** The report about a call that blocks for more than {@link Cluster#SILENT_WAIT}. Thread-safe. */
+final class Waiting implements AutoCloseable {
+    private static final long REPEAT_MS = 60_000;
+
+    private final Loop loop;
+
+    /** Begins to count. The report runs on another thread, until this object is closed. */
+    Waiting(Loop.Task report) {
+        loop =
+                new Loop("waiting", report, () -> REPEAT_MS)
+                        .startingAfter(Cluster.SILENT_WAIT)
+                        .expectingOutages();
+        loop.start();
+    }
+
+    @Override
+    public void close() {
+        loop.stop();
+    }
+}
