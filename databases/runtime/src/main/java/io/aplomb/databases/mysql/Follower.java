@@ -6,6 +6,7 @@ import io.aplomb.databases.model.Position;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.host.time.Poll;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,8 +34,10 @@ final class Follower {
     private final Replica replica;
     private final Step.Follow step;
     private final Upstream upstream;
+    private final RepeatedClones repeats;
 
-    Follower(Instance instance, Step.Follow step) throws IOException {
+    Follower(Instance instance, Step.Follow step, RepeatedClones repeats) throws IOException {
+        this.repeats = repeats;
         this.instance = instance;
         this.dialect = instance.dialect();
         this.data = instance.data();
@@ -59,8 +62,11 @@ final class Follower {
         }
         Rebuild rebuild = new Rebuild(instance);
         if (clones || repaired || !rejoin()) {
-            if (!clones) {
+            if (clones) {
+                repeats.reset();
+            } else {
                 rebuild.requireRoom();
+                requireNewCause();
             }
             try (Session primary = awaitPrimary()) {
                 if (repaired) {
@@ -75,6 +81,22 @@ final class Follower {
             }
         }
         rebuild.removeReplacedData();
+    }
+
+    /** Fails if two clones have not cured the applier's error. */
+    private void requireNewCause() throws IOException {
+        if (data.has(Marker.SUSPECT)) {
+            return;
+        }
+        ReplicaStatus status = dialect.status(instance.session());
+        if (status.hasApplierFailed() && !repeats.permit(status.problem(), SystemClock.nowMs())) {
+            throw new IOException(
+                    "two clones have not helped: %s; correct that, as by converting a MEMORY table to InnoDB, and then run: aplomb db clone %s %s"
+                            .formatted(
+                                    status.problem(),
+                                    instance.environment().set().name(),
+                                    instance.environment().node()));
+        }
     }
 
     private Session awaitPrimary() throws IOException, InterruptedException {

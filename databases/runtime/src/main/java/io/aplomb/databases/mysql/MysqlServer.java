@@ -31,6 +31,7 @@ public final class MysqlServer implements DatabaseServer {
     private final Primary primary;
     private final Replica replica;
     private final Probe probe;
+    private final RepeatedClones repeatedClones = new RepeatedClones();
 
     MysqlServer(Instance instance) {
         this.environment = instance.environment();
@@ -331,7 +332,7 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public void follow(Step.Follow upstream) throws IOException, InterruptedException {
         replica.thaw();
-        new Follower(instance, upstream).run();
+        new Follower(instance, upstream, repeatedClones).run();
         if (environment.settings().engine().isMariadb()) {
             new SystemTables(instance).upgrade();
         }
