@@ -87,7 +87,12 @@ record ParameterOptions(Instance instance) {
             LOG.warn(
                     "{}: restoring the variables that make writes durable",
                     instance.environment().settings().name());
-            session.execute("SET GLOBAL " + String.join(", GLOBAL ", DURABLE));
+            for (String setting : DURABLE) {
+                // A MySQL replica refuses to set binlog_format, also to its present value.
+                if (!session.holds("@@global." + setting)) {
+                    session.execute("SET GLOBAL " + setting);
+                }
+            }
             if (session.holds(unsynced)) {
                 session.execute("SET GLOBAL sync_relay_log = 1");
             }
