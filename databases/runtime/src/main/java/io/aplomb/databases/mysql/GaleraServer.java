@@ -281,6 +281,12 @@ public final class GaleraServer implements DatabaseServer {
                 : probe.run(hangLimit, replicaLimit);
     }
 
+    /** Its probe waits for no commit. */
+    @Override
+    public long probeWaitMs() {
+        return 0;
+    }
+
     /**
      * Stops the server, and returns its recovered position; {@link Position#START} for foreign data
      * or none.

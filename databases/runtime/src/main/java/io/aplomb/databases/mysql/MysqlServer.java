@@ -297,6 +297,11 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public long probeWaitMs() {
+        return probe.waitMs();
+    }
+
+    @Override
     public Position freeze() throws IOException, InterruptedException {
         return replica.freeze();
     }

@@ -29,6 +29,7 @@ final class Probe implements AutoCloseable {
     private final SemiSync semiSync;
     private final Heartbeat heartbeat;
     private long count;
+    private long waitMs;
 
     /**
      * The session for the time in which new ones are refused. Commits that wait for a silent
@@ -50,6 +51,7 @@ final class Probe implements AutoCloseable {
 
     /** See {@link DatabaseServer#probe}. */
     Health run(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        waitMs = 0;
         try (Session opened = open(hangLimit)) {
             Session session = opened == null ? reserve : opened;
             if (session == null) {
@@ -100,6 +102,11 @@ final class Probe implements AutoCloseable {
         return Health.ALIVE;
     }
 
+    /** See {@link DatabaseServer#probeWaitMs}. */
+    long waitMs() {
+        return waitMs;
+    }
+
     /** Returns whether the server accepts new connections. Any thread may call it. */
     Admission admission() {
         return admission;
@@ -129,11 +136,16 @@ final class Probe implements AutoCloseable {
             heartbeat.begin();
         }
         Poll poll = new Poll(hangLimit);
+        long pendingMs = 0;
         while (!heartbeat.await(STEP) && heartbeat.isPending()) {
+            // Steps are counted, so that a stall of this server is not held against its replicas.
+            pendingMs += STEP.toMillis();
             boolean expired = poll.elapsed().compareTo(hangLimit) >= 0;
-            if ((expired || poll.elapsed().compareTo(replicaLimit) >= 0)
-                    && semiSync.hasWaitingCommit(session)) {
-                return Health.UNACKNOWLEDGED;
+            if (semiSync.hasWaitingCommit(session)) {
+                waitMs += STEP.toMillis();
+                if (expired || pendingMs >= replicaLimit.toMillis()) {
+                    return Health.UNACKNOWLEDGED;
+                }
             }
             if (expired && heartbeat.isPending()) {
                 return Health.UNRESPONSIVE;
@@ -141,8 +153,12 @@ final class Probe implements AutoCloseable {
         }
         if (heartbeat.await(Duration.ZERO)) {
             acknowledged = "";
-        } else if (hasStalledCommit(session, replicaLimit)) {
-            return Health.UNACKNOWLEDGED;
+        } else {
+            // A heartbeat fails when its wait for a lock times out.
+            waitMs = pendingMs;
+            if (hasStalledCommit(session, replicaLimit)) {
+                return Health.UNACKNOWLEDGED;
+            }
         }
         return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED
                 ? Health.DISK_FULL

@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It has three loops, so that none waits for another's blocking call. The {@link Worker} acts on
  * the server. The observer commits the consequences of lost nodes and of timeouts. The prober
- * writes the heartbeat, and kills a server that hangs or has lost its data. Two more run the {@link
- * LagMeter} and the {@link CoverageCheck}.
+ * writes the heartbeat, and kills a server that hangs or has lost its data. Three more run the
+ * {@link LagMeter}, the {@link CoverageCheck} and the {@link StallWatch}.
  */
 final class LocalMember {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMember.class);
@@ -74,6 +74,7 @@ final class LocalMember {
     private final LoadSampler load;
     private final Loop observer;
     private final Loop prober;
+    private final Loop stallJudge;
     private final Loop lagMeter;
     private final Loop coverageCheck;
     private final NodeEnvironment environment;
@@ -91,6 +92,11 @@ final class LocalMember {
     // Confined to the prober.
     private int timeouts;
     private long answeredMs = SystemClock.nowMs();
+
+    private final StallWatch stalls;
+
+    /** Whether a switchover is due to the stalls. Confined to their loop. */
+    private boolean handsOverForStalls;
 
     /** Whether the last probe has found no data directory. Confined to the prober. */
     private boolean lackedData;
@@ -139,6 +145,9 @@ final class LocalMember {
         this.observer =
                 new Loop("db-" + name + "-observer", this::observe, () -> OBSERVER_INTERVAL_MS)
                         .onPlatformThread();
+        this.stalls = worker.stallWatch();
+        this.stallJudge =
+                new Loop("db-" + name + "-stalls", this::watchStalls, PROBE_INTERVAL::toMillis);
         this.prober =
                 new Loop("db-" + name + "-probe", this::probe, PROBE_INTERVAL::toMillis)
                         .onPlatformThread()
@@ -149,6 +158,7 @@ final class LocalMember {
         worker.start();
         observer.start();
         prober.start();
+        stallJudge.start();
         lagMeter.start();
         coverageCheck.start();
         store.set().settings().rolePort().ifPresent(this::openEndpoint);
@@ -359,6 +369,7 @@ final class LocalMember {
         ReplicaSet set = store.set();
         long stepCount = worker.stepCount();
         Duration hangLimit = set.settings().duration(Option.HANG_TIMEOUT);
+        stalls.probeStarted(SystemClock.nowMs());
         Health health =
                 server.probe(
                         hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
@@ -384,6 +395,51 @@ final class LocalMember {
         } else if (health == Health.DISK_FULL && hasBetterReplica(set)) {
             tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
         }
+        // This comes last, so that a plain hang is reported as one.
+        stalls.probeEnded(server.probeWaitMs(), health == Health.UNRESPONSIVE, SystemClock.nowMs());
+    }
+
+    private boolean isWriter(ReplicaSet set) {
+        return set.primary().equals(node.self())
+                && (set.phase() instanceof Phase.Serving
+                        || (set.phase() instanceof Phase.SwitchingOver && handsOverForStalls));
+    }
+
+    /**
+     * Lets a primary that stalls repeatedly hand over. If it stalls too much for that, or if its
+     * stalls have disconnected the replicas, it is killed, but only while a replica has every
+     * write.
+     */
+    private void watchStalls() throws InterruptedException {
+        ReplicaSet set = store.set();
+        if (!isWriter(set) || store.isPaused() || store.isPausedOn(node.self())) {
+            stalls.reset();
+        }
+        long hangLimitMs = set.settings().duration(Option.HANG_TIMEOUT).toMillis();
+        boolean canFailOver = set.isProtected() && !set.settings().engine().isAsynchronous();
+        boolean canSwitchOver = hasHealthyReplica(set);
+        StallWatch.Verdict verdict =
+                stalls.judge(hangLimitMs, canFailOver || canSwitchOver, SystemClock.nowMs());
+        worker.setStalls(verdict != StallWatch.Verdict.HEALTHY);
+        switch (verdict) {
+            case HEALTHY -> handsOverForStalls = false;
+            case STALLING -> {}
+            case SWITCH_OVER, FAIL_OVER -> {
+                if (canFailOver && (!canSwitchOver || verdict == StallWatch.Verdict.FAIL_OVER)) {
+                    killServer(Worker.STALLS);
+                } else {
+                    handOverForStalls(set);
+                }
+            }
+        }
+    }
+
+    private void handOverForStalls(ReplicaSet set) throws InterruptedException {
+        handsOverForStalls = true;
+        // The worker may be waiting for the server, and the history should have the reason.
+        Member.State state = set.member(node.self()).state();
+        tryCommit(new Change.Report(node.self(), set.epoch(), state, Worker.STALLS));
+        tryCommit(new Change.Switchover("", AUTOMATIC_DRAIN_MS, true));
     }
 
     /**
@@ -413,12 +469,13 @@ final class LocalMember {
     private boolean hasBetterReplica(ReplicaSet set) {
         return set.primary().equals(node.self())
                 && !set.member(node.self()).status().problem().isEmpty()
-                && set.replicas().stream()
-                        .filter(
-                                each ->
-                                        each.canBePromoted()
-                                                && each.state() == Member.State.STREAMING)
-                        .anyMatch(each -> each.status().problem().isEmpty());
+                && hasHealthyReplica(set);
+    }
+
+    private static boolean hasHealthyReplica(ReplicaSet set) {
+        return set.replicas().stream()
+                .filter(each -> each.canBePromoted() && each.state() == Member.State.STREAMING)
+                .anyMatch(each -> each.status().problem().isEmpty());
     }
 
     private void killServer(String reason) throws InterruptedException {
@@ -504,6 +561,7 @@ final class LocalMember {
         contents.close();
         observer.stop();
         prober.stop();
+        stallJudge.stop();
         lagMeter.stop();
         coverageCheck.stop();
         if (!worker.stop(JOIN_LIMIT)) {

@@ -8,6 +8,7 @@ import io.aplomb.databases.failover.Planner;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class Worker {
     /** The problem of a server that runs although its data has been removed. */
     static final String DATA_LOST = "its data directory is gone";
+
+    /** The problem of a primary that the {@link StallWatch} has found. */
+    static final String STALLS = "its server stalls repeatedly, for seconds at a time";
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
@@ -74,6 +78,8 @@ final class Worker {
 
     private volatile long stalledAtStep = -1;
     private volatile boolean lacksData;
+    private volatile boolean stalls;
+    private final StallWatch stallWatch = new StallWatch();
     private volatile long lastEventMs = SystemClock.nowMs();
     private volatile Observation observation = new Observation.Unavailable("not yet observed");
 
@@ -203,7 +209,7 @@ final class Worker {
                     verification.commitEvents(set);
                 }
             }
-            return perform(step, set);
+            return !isPostponed(step, set) && perform(step, set);
         } catch (IOException | RefusedException failed) {
             LOG.debug("{}: cannot commit: {}", store.set().name(), failed.getMessage());
             uncertain = true;
@@ -211,8 +217,28 @@ final class Worker {
         }
     }
 
+    /** Returns whether a step would give up the last voter soon after a stall of this server. */
+    private boolean isPostponed(Step step, ReplicaSet set) {
+        return step instanceof Step.Commit(Change.SetVoters voters)
+                && !voters.synchronous()
+                && set.isProtected()
+                && stallWatch.keepsVoters(hangLimitMs(), SystemClock.nowMs());
+    }
+
+    private long hangLimitMs() {
+        return store.set().settings().duration(Option.HANG_TIMEOUT).toMillis();
+    }
+
     private Observation observe() {
+        long startMs = SystemClock.nowMs();
         Observation observed = verification.withFault(completion.apply(server.observe()));
+        if (SystemClock.nowMs() - startMs >= StallWatch.STALL_MS
+                && store.set().primary().equals(node.self())) {
+            stallWatch.queryStalled(hangLimitMs(), SystemClock.nowMs());
+        }
+        if (stalls && observed instanceof Observation.Primary it) {
+            observed = new Observation.Primary(it.position(), it.quorum(), it.attached(), STALLS);
+        }
         return lacksData && !(observed instanceof Observation.Stopped)
                 ? new Observation.Unavailable(DATA_LOST)
                 : observed;
@@ -495,6 +521,15 @@ final class Worker {
         if (stalled) {
             wake();
         }
+    }
+
+    StallWatch stallWatch() {
+        return stallWatch;
+    }
+
+    /** Records whether the primary stalls repeatedly. */
+    void setStalls(boolean repeatedly) {
+        stalls = repeatedly;
     }
 
     /** Records whether the data of the running server has been removed. */

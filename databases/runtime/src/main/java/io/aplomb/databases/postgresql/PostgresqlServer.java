@@ -82,6 +82,9 @@ public final class PostgresqlServer implements DatabaseServer {
 
     private volatile long lagBytes = -1;
 
+    /** Confined to the thread of the probe. */
+    private long probeWaitMs;
+
     private PostgresqlServer(Environment environment, Instance instance) {
         this.environment = environment;
         this.instance = instance;
@@ -299,7 +302,13 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public long probeWaitMs() {
+        return probeWaitMs;
+    }
+
+    @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        probeWaitMs = 0;
         if (!instance.isRunning()) {
             probes.clearRefusal();
             return Health.ALIVE;
@@ -329,8 +338,11 @@ public final class PostgresqlServer implements DatabaseServer {
             probes.expire();
         }
         session.execute("UPDATE aplomb.heartbeat SET at_ms = " + System.currentTimeMillis());
-        if (!session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty()
-                && !Primary.awaitReplication(session, replicaLimit)) {
+        boolean synchronous = !session.text("SHOW " + SynchronousStandbys.PARAMETER).isEmpty();
+        long startMs = SystemClock.nowMs();
+        boolean acknowledged = !synchronous || Primary.awaitReplication(session, replicaLimit);
+        probeWaitMs = SystemClock.nowMs() - startMs;
+        if (!acknowledged) {
             return Health.UNACKNOWLEDGED;
         }
         return DiskSpace.of(instance.installation().data()) == DiskSpace.EXHAUSTED

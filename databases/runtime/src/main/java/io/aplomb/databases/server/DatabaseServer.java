@@ -119,6 +119,12 @@ public interface DatabaseServer extends AutoCloseable {
     Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException;
 
     /**
+     * Returns the milliseconds for which the last {@link #probe} has waited for a replica or for a
+     * client's lock, which says nothing about this server. Only the probe's thread may call it.
+     */
+    long probeWaitMs();
+
+    /**
      * Detaches the replica so that it acknowledges nothing more, also after a restart. A stopped
      * server is started first.
      *

@@ -17,6 +17,7 @@ import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.host.time.Poll;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.TcpTable;
 import java.io.IOException;
 import java.net.BindException;
@@ -42,6 +43,9 @@ public final class ValkeyServer implements DatabaseServer {
 
     /** The planner sets it again after a restart of the daemon. */
     private volatile Quorum quorum = Quorum.NONE;
+
+    /** Confined to the thread of the probe. */
+    private long probeWaitMs;
 
     private ValkeyServer(Environment environment) throws IOException {
         this.environment = environment;
@@ -198,7 +202,13 @@ public final class ValkeyServer implements DatabaseServer {
     }
 
     @Override
+    public long probeWaitMs() {
+        return probeWaitMs;
+    }
+
+    @Override
     public Health probe(Duration hangLimit, Duration replicaLimit) throws InterruptedException {
+        probeWaitMs = 0;
         try (ValkeyConnection connection = instance.connect(hangLimit)) {
             Info info = connection.info();
             if (!info.isPrimary()) {
@@ -209,7 +219,10 @@ public final class ValkeyServer implements DatabaseServer {
                 return environment.set().isProtected() ? Health.UNRESPONSIVE : Health.ALIVE;
             }
             writeHeartbeat(connection, info);
-            if (!quorum.nodes().isEmpty() && !awaitVoter(connection, replicaLimit)) {
+            long startMs = SystemClock.nowMs();
+            boolean acknowledged = quorum.nodes().isEmpty() || awaitVoter(connection, replicaLimit);
+            probeWaitMs = SystemClock.nowMs() - startMs;
+            if (!acknowledged) {
                 return Health.UNACKNOWLEDGED;
             }
             return DiskSpace.of(instance.data().path()) == DiskSpace.EXHAUSTED

@@ -391,6 +391,7 @@ abstract class EngineScenarios {
         }
         assertThat(primary().server().awaitReplication(SHORT)).isFalse();
         assertThat(primary().server().probe(Polling.LIMIT, SHORT)).isEqualTo(Health.UNACKNOWLEDGED);
+        assertThat(primary().server().probeWaitMs()).isGreaterThanOrEqualTo(SHORT.toMillis() / 2);
 
         // It receives the waiting commits first, and must acknowledge them once it is a voter.
         follow(other, false);

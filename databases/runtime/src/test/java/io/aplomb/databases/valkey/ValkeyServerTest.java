@@ -271,6 +271,7 @@ final class ValkeyServerTest {
 
         assertThat(call("n1", "INCR", "count")).containsExactly("1");
         assertThat(first.probe(LIMIT, Duration.ofMillis(50))).isEqualTo(Health.UNACKNOWLEDGED);
+        assertThat(first.probeWaitMs()).isGreaterThanOrEqualTo(49);
     }
 
     @Test
