@@ -128,6 +128,21 @@ public final class TcpSockets {
         setIfGiven(channel, ChannelOption.SO_SNDBUF, options.sendBufferBytes());
     }
 
+    /**
+     * Sets TCP_USER_TIMEOUT on an open TCP socket, and ignores any other channel.
+     *
+     * @param timeoutMs 0 for the kernel's own limits
+     * @return the previous value
+     */
+    public static int replaceUserTimeout(Channel channel, int timeoutMs) {
+        if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
+            return 0;
+        }
+        int previousMs = socket.config().getTcpUserTimeout();
+        socket.config().setTcpUserTimeout(timeoutMs);
+        return previousMs;
+    }
+
     /** Sets the options of a listening socket before it is bound. */
     static void listening(Channel channel, Bind bind, boolean v6) {
         if (v6) {

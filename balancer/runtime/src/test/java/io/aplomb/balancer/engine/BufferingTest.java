@@ -1,7 +1,9 @@
 package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.SocketTimeoutException;
 import io.aplomb.balancer.protocol.http2.Http2Client;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -74,6 +76,22 @@ class BufferingTest {
             }
 
             assertThat(answer()).endsWith(PART);
+            client.expect(OK);
+        }
+    }
+
+    @Test
+    void request_thatABusyServerDoesNotReadYet_outlastsTheUserTimeout() throws Exception {
+        String body = PART.repeat(64);
+        try (ServerUnderTest _ = start("", "default-server tcp-ut 100ms");
+                Wire client = upload("/", "Content-Length: " + body.length()).send(body);
+                Wire server = origin.accept()) {
+            client.socket().setSoTimeout(1_200);
+            assertThatThrownBy(client.socket().getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+            client.socket().setSoTimeout(60_000);
+
+            assertThat(server.readMessage().endsWith(body)).isTrue();
+            server.send(OK);
             client.expect(OK);
         }
     }

@@ -37,7 +37,7 @@ final class BufferingPolicy {
             return nginx.scope().upstream().requests();
         }
         HttpAction.SetBuffering rule = stream.ruleState().buffering();
-        return rule == null
+        return rule == null || !rule.requests().enabled()
                         || (hasType(stream.requestBuffer(), "application/grpc") && hasHttp2(stream))
                 ? null
                 : rule.requests();
@@ -49,7 +49,7 @@ final class BufferingPolicy {
      */
     static @Nullable Buffering ofResponse(Stream stream) {
         HttpAction.SetBuffering rule = stream.ruleState().buffering();
-        return rule == null || hasType(stream.responseBuffer(), "text/event-stream")
+        return rule == null || !rule.responses().enabled() || hasType(stream.responseBuffer(), "text/event-stream")
                 ? null
                 : rule.responses();
     }

@@ -25,6 +25,9 @@ import io.aplomb.http.HttpHead;
  * {@link ServerFetch} does the same without a client.
  */
 final class RequestForwarder implements Dispatch.Owner, ServerUser {
+    /** Half of the receive window with which Linux begins a connection. */
+    private static final int MIN_WINDOW_BYTES = 32 << 10;
+
     private final Exchange exchange;
     private final SessionContext session;
     private final Stream stream;
@@ -118,6 +121,10 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
             exchange.apply(redirect);
             return;
         }
+        if (hasLargeBody()) {
+            // Without tcp-ut, only the handshake shows soon that the server's machine is gone.
+            lease.requireNewConnection();
+        }
         lease.acquire(target, firstOnConnection);
     }
 
@@ -177,6 +184,9 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
                 .assign(connection.channel(), RunQueue.Kind.SERVER_IO, stream.task());
         exchange.enter(ExchangeState.AWAITING_RESPONSE);
         download.start();
+        if (hasLargeBody()) {
+            connection.suspendUserTimeout();
+        }
         sendHead(connection);
         if (upload.hasBody() && Framing.ofRequest(stream.requestBuffer()) != BodyKind.NONE) {
             if (upload.isBulk()) {
@@ -190,6 +200,14 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
         if (lease.connection() != null) {
             exchange.server().flush();
         }
+    }
+
+    /** Returns whether a body under {@code set-buffering} could fill the server's receive window. */
+    private boolean hasLargeBody() {
+        long lengthBytes = stream.requestBuffer().contentLength();
+        return stream.ruleState().buffering() != null
+                && upload.hasBody()
+                && (lengthBytes < 0 || lengthBytes > MIN_WINDOW_BYTES);
     }
 
     private void sendHead(ServerConnection connection) {

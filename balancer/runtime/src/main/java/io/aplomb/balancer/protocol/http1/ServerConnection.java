@@ -1,5 +1,6 @@
 package io.aplomb.balancer.protocol.http1;
 
+import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.balancer.listener.EndOfOutput;
 import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
@@ -79,6 +80,9 @@ final class ServerConnection extends ServerHandler {
      * unusable.
      */
     private long acknowledgedBefore;
+
+    /** The value of {@code tcp-ut} while it is suspended, and otherwise 0. */
+    private int suspendedTimeoutMs;
 
     /** Only the client connection that opened it may use it. */
     private boolean isPrivate;
@@ -250,6 +254,18 @@ final class ServerConnection extends ServerHandler {
     void release() {
         detach();
         resumeReading();
+        if (suspendedTimeoutMs > 0) {
+            var _ = TcpSockets.replaceUserTimeout(channel(), suspendedTimeoutMs);
+            suspendedTimeoutMs = 0;
+        }
+    }
+
+    /**
+     * Suspends {@code tcp-ut} until {@link #release}. Linux applies it to a closed receive window
+     * too, so it would end the connection to a server that is only too busy to read.
+     */
+    void suspendUserTimeout() {
+        suspendedTimeoutMs = TcpSockets.replaceUserTimeout(channel(), 0);
     }
 
     /** Adds the connection to the shared pool, or closes it if the pool declines. */

@@ -271,13 +271,13 @@ public final class RuleState implements RuleFacts {
         minRate = requested.bytesPerSecond() == 0 ? null : requested;
     }
 
-    /** Returns the limits of {@code set-buffering}, or null if it is off. */
+    /** Returns the last {@code set-buffering} that has applied, or null. */
     public HttpAction.@Nullable SetBuffering buffering() {
         return buffering;
     }
 
     public void buffering(HttpAction.SetBuffering requested) {
-        buffering = requested.requests().enabled() ? requested : null;
+        buffering = requested;
     }
 
     /** Returns the maximum request body size, or 0 if unlimited. */
