@@ -93,7 +93,10 @@ public final class SessionContext {
      * pool. Creates it on first use.
      */
     public <T> T local(Class<T> type, Function<Loop, T> factory) {
-        return type.cast(locals.computeIfAbsent(type, _ -> factory.apply(loop)));
+        // The lambda would be allocated at every call, and each connection makes several.
+        Object known = locals.get(type);
+        return type.cast(
+                known != null ? known : locals.computeIfAbsent(type, _ -> factory.apply(loop)));
     }
 
     /** Returns whether the process is draining, in which case responses close their connections. */

@@ -24,7 +24,7 @@ public final class Connections {
 
     private final Transport transport;
     private final ByteBufAllocator allocator;
-    private final int bufferBytes;
+    private final ReadBufferSizePolicy readSizes;
     private final WriteBufferWaterMark waterMark;
     private final Consumer<Channel> tlsOpened;
 
@@ -41,7 +41,7 @@ public final class Connections {
         this.tlsOpened = tlsOpened;
         this.transport = transport;
         this.allocator = allocator;
-        this.bufferBytes = bufferBytes;
+        this.readSizes = new ReadBufferSizePolicy(bufferBytes);
         this.waterMark = new WriteBufferWaterMark(bufferBytes, 2 * bufferBytes);
     }
 
@@ -98,7 +98,7 @@ public final class Connections {
     public void configure(Channel channel) {
         var config = channel.config();
         config.setAllocator(allocator);
-        config.setRecvByteBufAllocator(new ReadBufferSizePolicy(bufferBytes));
+        config.setRecvByteBufAllocator(readSizes);
         config.setWriteBufferWaterMark(waterMark);
         config.setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         config.setAutoClose(false);

@@ -3,7 +3,6 @@ package io.aplomb.balancer.routing.stream;
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.GlobalSettings;
-import java.util.HashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +29,6 @@ public final class ProcessVariables {
 
     /** Creates a store for another scope that counts toward the same total size. */
     VariableStore newStore() {
-        return new VariableStore(new HashMap<>(), totalBytes);
+        return new VariableStore(totalBytes);
     }
 }

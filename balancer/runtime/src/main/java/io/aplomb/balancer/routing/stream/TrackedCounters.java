@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrackedCounters implements StickTables {
 
-    /** Default of {@code tune.stick-counters}. Further slots are allocated on use. */
+    private static final @Nullable Slot[] NO_SLOTS = new Slot[0];
+
+    /** Default of {@code tune.stick-counters}. The first use allocates at least so many slots. */
     private static final int DEFAULT_SLOTS = 3;
 
     private final StreamEnvironment environment;
-    private @Nullable Slot[] slots = new Slot[DEFAULT_SLOTS];
+    private @Nullable Slot[] slots = NO_SLOTS;
     private boolean requestCounted;
 
     /** The counter that the response status increments, or null. */
@@ -75,7 +77,7 @@ public final class TrackedCounters implements StickTables {
     /** Takes over the slots of another stream, which is left with none. */
     void takeOver(TrackedCounters previous) {
         slots = previous.slots;
-        previous.slots = new Slot[0];
+        previous.slots = NO_SLOTS;
         for (int i = 0; i < slots.length; i++) {
             Slot slot = slots[i];
             slots[i] = slot == null ? null : rebind(slot);
@@ -110,7 +112,7 @@ public final class TrackedCounters implements StickTables {
             return;
         }
         if (index >= slots.length) {
-            slots = Arrays.copyOf(slots, index + 1);
+            slots = Arrays.copyOf(slots, Math.max(index + 1, DEFAULT_SLOTS));
         }
         Owner owner =
                 switch (origin) {

@@ -3,6 +3,8 @@ package io.aplomb.balancer.routing.stream;
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.expr.value.Value;
 import io.aplomb.balancer.model.GlobalSettings;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,10 @@ final class VariableStore {
     /** Size charged per variable in addition to its content, as in HAProxy. */
     private static final int OVERHEAD_BYTES = 72;
 
-    private final Map<String, Value> values;
+    /** Unlike {@code Map.of()}, this map lets a caller remove from it and clear it. */
+    private static final Map<String, Value> NONE = Collections.emptyMap();
+
+    private Map<String, Value> values;
     private final AtomicLong total;
     private long bytes;
 
@@ -21,6 +26,11 @@ final class VariableStore {
      * there is a limit.
      */
     private long countedBytes;
+
+    /** Creates a store that allocates its map only when a variable is set. */
+    VariableStore(AtomicLong total) {
+        this(NONE, total);
+    }
 
     VariableStore(Map<String, Value> values, AtomicLong total) {
         this.values = values;
@@ -40,14 +50,14 @@ final class VariableStore {
             unset(name);
             return;
         }
-        values.put(name.name(), value);
+        writable().put(name.name(), value);
         bytes = needed;
     }
 
     /** Copies the values of another store of the same scope, which are already within its limit. */
     void copyFrom(VariableStore other) {
         clear();
-        values.putAll(other.values);
+        writable().putAll(other.values);
         bytes = other.bytes;
     }
 
@@ -58,6 +68,14 @@ final class VariableStore {
     void clear() {
         values.clear();
         shrinkTo(0);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // any empty map equals NONE
+    private Map<String, Value> writable() {
+        if (values == NONE) {
+            values = new HashMap<>();
+        }
+        return values;
     }
 
     private void shrinkTo(long newBytes) {
