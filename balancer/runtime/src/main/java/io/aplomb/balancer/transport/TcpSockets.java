@@ -128,6 +128,13 @@ public final class TcpSockets {
         setIfGiven(channel, ChannelOption.SO_SNDBUF, options.sendBufferBytes());
     }
 
+    /** Sets TCP_NOTSENT_LOWAT on the socket that carries a channel, if that is open and is TCP. */
+    public static void limitUnsent(Channel channel, long bytes) {
+        if (Connections.socketOf(channel) instanceof EpollSocketChannel socket && socket.isOpen()) {
+            socket.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, bytes);
+        }
+    }
+
     /**
      * Sets TCP_USER_TIMEOUT on an open TCP socket, and ignores any other channel.
      *

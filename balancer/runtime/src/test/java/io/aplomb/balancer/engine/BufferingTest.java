@@ -3,13 +3,13 @@ package io.aplomb.balancer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.SocketTimeoutException;
 import io.aplomb.balancer.protocol.http2.Http2Client;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -87,7 +87,8 @@ class BufferingTest {
                 Wire client = upload("/", "Content-Length: " + body.length()).send(body);
                 Wire server = origin.accept()) {
             client.socket().setSoTimeout(1_200);
-            assertThatThrownBy(client.socket().getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(client.socket().getInputStream()::read)
+                    .isInstanceOf(SocketTimeoutException.class);
             client.socket().setSoTimeout(60_000);
 
             assertThat(server.readMessage().endsWith(body)).isTrue();
@@ -215,6 +216,18 @@ class BufferingTest {
             Polling.await("the reuse of the file", () -> sent.get() >= 32 + 23, sent::toString);
             readBlocks(client, 24, 72);
             sender.join();
+        }
+    }
+
+    @Test
+    void response_unread_waitsInTheFile_andNotInTheKernel() throws Exception {
+        try (ServerUnderTest _ = start("", "timeout client 1s");
+                Wire client = ScriptedClient.connectWithSmallWindow(port, 4096).send(GET);
+                Wire server = origin.accept()) {
+            sendBlocks(server, 8, new AtomicLong());
+            server.expectEnd();
+
+            assertThat(client.readToEnd().length()).isLessThan(MIB / 2);
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,12 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SystemTest
 class SlowClientsSoak {
     private static final int SLOW_CLIENTS = 500;
+    private static final int THREADS = 4;
     private static final int SECONDS = 60;
 
     /** The bytes per second of a slow client, just above the default of {@code min-body-rate}. */
     private static final int RATE = 2_500;
 
-    /** More than the kernel's buffers on both sides of the entry take. */
+    /** More than the kernel takes for a connection whose receiver does not read. */
     private static final int RESPONSE_BYTES = 8 << 20;
 
     private static final String APPLICATION =
@@ -59,6 +61,9 @@ class SlowClientsSoak {
     private final int port = Ports.free();
     private final CountDownLatch started = new CountDownLatch(2 * SLOW_CLIENTS);
     private final CountDownLatch over = new CountDownLatch(1);
+
+    /** The uploads end a few at a time. All at once would be a flood, and no longer slow. */
+    private final Semaphore finishing = new Semaphore(0);
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -88,7 +93,8 @@ class SlowClientsSoak {
             try {
                 for (int i = 0; i < SLOW_CLIENTS; i++) {
                     slow.add(threads.submit(this::upload));
-                    slow.add(threads.submit(this::download));
+                    boolean toTheEnd = i % 50 == 0;
+                    slow.add(threads.submit(() -> download(toTheEnd)));
                     if (i % 10 == 0) {
                         visit();
                     }
@@ -97,6 +103,7 @@ class SlowClientsSoak {
                 visitRepeatedly();
             } finally {
                 over.countDown();
+                finishing.release(THREADS);
             }
             for (Future<?> client : slow) {
                 client.get();
@@ -135,21 +142,27 @@ class SlowClientsSoak {
         try (Wire client = connectSlowly().send(post(lengthBytes))) {
             started.countDown();
             int sentBytes = 0;
-            for (; !over.await(1, TimeUnit.SECONDS); sentBytes += RATE) {
+            for (; !finishing.tryAcquire(1, TimeUnit.SECONDS); sentBytes += RATE) {
                 client.send(new byte[RATE]);
             }
             assertThat(client.send(new byte[lengthBytes - sentBytes]).readMessage())
                     .endsWith("\n" + lengthBytes);
             return true;
+        } finally {
+            finishing.release(over.getCount() == 0 ? 1 : 0);
         }
     }
 
-    private boolean download() throws IOException, InterruptedException {
+    private boolean download(boolean toTheEnd) throws IOException, InterruptedException {
         try (Wire client = connectSlowly().send("GET /large HTTP/1.1\r\nHost: a\r\n\r\n")) {
             assertThat(client.readHead()).startsWith("HTTP/1.1 200");
             started.countDown();
-            while (!over.await(1, TimeUnit.SECONDS)) {
+            int leftBytes = RESPONSE_BYTES;
+            for (; !over.await(1, TimeUnit.SECONDS); leftBytes -= RATE) {
                 assertThat(client.readBytes(RATE)).hasSize(RATE);
+            }
+            if (toTheEnd) {
+                client.socket().getInputStream().skipNBytes(leftBytes);
             }
             return true;
         }

@@ -37,7 +37,8 @@ final class BufferingPolicy {
             return nginx.scope().upstream().requests();
         }
         HttpAction.SetBuffering rule = stream.ruleState().buffering();
-        return rule == null || !rule.requests().enabled()
+        return rule == null
+                        || !rule.requests().enabled()
                         || (hasType(stream.requestBuffer(), "application/grpc") && hasHttp2(stream))
                 ? null
                 : rule.requests();
@@ -49,7 +50,9 @@ final class BufferingPolicy {
      */
     static @Nullable Buffering ofResponse(Stream stream) {
         HttpAction.SetBuffering rule = stream.ruleState().buffering();
-        return rule == null || !rule.responses().enabled() || hasType(stream.responseBuffer(), "text/event-stream")
+        return rule == null
+                        || !rule.responses().enabled()
+                        || hasType(stream.responseBuffer(), "text/event-stream")
                 ? null
                 : rule.responses();
     }

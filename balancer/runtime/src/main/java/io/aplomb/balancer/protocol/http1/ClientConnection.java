@@ -52,6 +52,13 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
      */
     private static final long LINGER_MS = 1_000;
 
+    /**
+     * The part of a buffered response that the kernel may hold unsent. By default it takes
+     * megabytes for each slow client, outside the bound on temporary files, and hides the client's
+     * progress from {@code timeout client}.
+     */
+    private static final int UNSENT_BYTES = 64 << 10;
+
     private enum Phase {
         /** No byte of a request has arrived. */
         IDLE,
@@ -81,6 +88,7 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
     private boolean ackDelayed;
     private int requests;
     private boolean closeRequested;
+    private boolean unsentLimited;
 
     /** Unsent bytes of the last response at the previous timeout. */
     private long unsentAtTimeoutBytes;
@@ -519,6 +527,16 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
         }
         if (minimumRate != null) {
             minimumRate.require(rate);
+        }
+    }
+
+    /** Applies {@link #UNSENT_BYTES} before a buffered response, whose length is -1 if unknown. */
+    void limitUnsent(long lengthBytes) {
+        if (!unsentLimited
+                && minimumRate == null
+                && (lengthBytes < 0 || lengthBytes > UNSENT_BYTES)) {
+            unsentLimited = true;
+            TcpSockets.limitUnsent(channel(), UNSENT_BYTES);
         }
     }
 

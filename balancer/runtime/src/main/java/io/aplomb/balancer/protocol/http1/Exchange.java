@@ -583,6 +583,9 @@ final class Exchange {
     void responseStarting() {
         state = ExchangeState.FORWARDING;
         upload.stopRecording();
+        if (BufferingPolicy.ofResponse(stream) != null) {
+            client.limitUnsent(stream.responseBuffer().contentLength());
+        }
     }
 
     boolean keepsClient() {

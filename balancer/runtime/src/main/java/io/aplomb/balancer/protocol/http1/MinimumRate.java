@@ -1,17 +1,14 @@
 package io.aplomb.balancer.protocol.http1;
 
 import io.aplomb.balancer.model.HttpAction;
-import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.balancer.upstream.resilience.RateCredit;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
-import io.netty.channel.epoll.EpollChannelOption;
-import io.netty.channel.epoll.EpollSocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,10 +81,7 @@ final class MinimumRate extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        Channel socket = Connections.socketOf(ctx.channel());
-        if (socket instanceof EpollSocketChannel && socket.isOpen()) {
-            socket.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES);
-        }
+        TcpSockets.limitUnsent(ctx.channel(), UNSENT_BYTES);
     }
 
     @Override

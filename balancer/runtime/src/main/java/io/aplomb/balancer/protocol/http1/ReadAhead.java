@@ -11,6 +11,12 @@ import org.jspecify.annotations.Nullable;
  * followed by its own end if that has occurred. Confined to one event loop.
  */
 final class ReadAhead {
+    /**
+     * A client must take one piece, and half of what the kernel holds, within its timeout. In one
+     * minute, that is 1.6 kB per second.
+     */
+    private static final int PIECE_BYTES = 64 << 10;
+
     private final ServerConnection connection;
     private final Spool spool;
     private @Nullable Runnable end;
@@ -69,7 +75,7 @@ final class ReadAhead {
         if (closed) {
             return;
         }
-        ByteBuf piece = holding ? null : spool.read();
+        ByteBuf piece = holding ? null : spool.read(PIECE_BYTES);
         spool.discardRead();
         connection.read(!spool.isFull());
         Runnable last = end;

@@ -202,7 +202,9 @@ final class RequestForwarder implements Dispatch.Owner, ServerUser {
         }
     }
 
-    /** Returns whether a body under {@code set-buffering} could fill the server's receive window. */
+    /**
+     * Returns whether a body under {@code set-buffering} could fill the server's receive window.
+     */
     private boolean hasLargeBody() {
         long lengthBytes = stream.requestBuffer().contentLength();
         return stream.ruleState().buffering() != null

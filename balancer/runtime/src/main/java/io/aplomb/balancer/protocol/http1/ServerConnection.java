@@ -1,6 +1,5 @@
 package io.aplomb.balancer.protocol.http1;
 
-import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.balancer.listener.EndOfOutput;
 import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
@@ -21,6 +20,7 @@ import io.aplomb.balancer.transport.Addresses;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.TcpMetrics;
+import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.balancer.upstream.ServerHandler;
 import io.aplomb.base.Check;
 import io.aplomb.http.FieldName;

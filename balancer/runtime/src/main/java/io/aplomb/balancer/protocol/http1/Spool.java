@@ -140,7 +140,12 @@ final class Spool {
 
     /** Returns the next bytes, or null if there are none or they follow after the next progress. */
     @Nullable ByteBuf read() {
-        ByteBuf piece = next();
+        return read(BLOCK_BYTES);
+    }
+
+    /** Like {@link #read()}, but returns at most so many bytes. */
+    @Nullable ByteBuf read(int maxBytes) {
+        ByteBuf piece = next(maxBytes);
         position += piece == null ? 0 : piece.readableBytes();
         return piece;
     }
@@ -175,16 +180,16 @@ final class Spool {
         closeFile();
     }
 
-    private @Nullable ByteBuf next() {
+    private @Nullable ByteBuf next(int maxBytes) {
         long inFile = position - memory.writerIndex();
         if (inFile < 0) {
-            return memory.copy((int) position, (int) Math.min(-inFile, BLOCK_BYTES));
+            return memory.copy((int) position, (int) Math.min(-inFile, maxBytes));
         }
         if (inFile >= fileBytes) {
             int offset = (int) (inFile - fileBytes);
             return writing || isRead()
                     ? null
-                    : pending.copy(offset, pending.writerIndex() - offset);
+                    : pending.copy(offset, Math.min(maxBytes, pending.writerIndex() - offset));
         }
         ByteBuf block = loaded;
         loaded = null;
@@ -193,19 +198,18 @@ final class Spool {
         } else if (block != null) {
             block.release();
         }
-        load(inFile);
+        load(inFile, maxBytes);
         return null;
     }
 
-    private void load(long offset) {
+    private void load(long offset, int maxBytes) {
         if (reading || unreadable) {
             return;
         }
         reading = true;
         FileChannel source = Check.present(file, "temporary file");
         long start = offset % capacityBytes;
-        int count =
-                (int) Math.min(BLOCK_BYTES, Math.min(fileBytes - offset, capacityBytes - start));
+        int count = (int) Math.min(maxBytes, Math.min(fileBytes - offset, capacityBytes - start));
         ByteBuf block = loop.allocator().ioBuffer(count);
         submit(
                 () -> {
