@@ -68,7 +68,7 @@ end
 EOF
 
 # HTTP port of each proxy. Offsets: TCP mode +10, statistics +20, TLS +30, splicing +40, HTTP/2 to the origin +50,
-# the lean.c origin +60 (in TCP mode +70), splicing in HTTP mode +80.
+# the lean.c origin +60 (in TCP mode +70), splicing in HTTP mode +80, with and without buffering +90.
 declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084 [nginx-files]=19085 [aplomb-files]=19086)
 configuration() { # PORT
   cat <<EOF
@@ -122,6 +122,14 @@ listen lean-copied
     mode tcp
     bind 127.0.0.1:$(($1 + 70))
     server o1 127.0.0.1:19078
+listen bodies
+    bind 127.0.0.1:$(($1 + 90))
+    $([ "$1" != "${port[aplomb]}" ] || echo 'http-request set-buffering on if { query buffered }')
+    http-reuse always
+    use_backend sink if { path /upload }
+    server o1 127.0.0.1:19080
+backend sink
+    server o1 127.0.0.1:19077
 listen stats
     bind 127.0.0.1:$(($1 + 20))
     stats enable
@@ -182,6 +190,10 @@ by_lean() { # SECONDS PORT
   [ -x "$out/lean" ] || cc -O2 -o "$out/lean" "$here/lean.c"
   taskset -c $load_core "$out/lean" "$2" 19078 "$connections" "$1"
 }
+by_post() { # SECONDS URL
+  { cat "$out/report.lua"; echo 'wrk.method = "POST"; wrk.body = string.rep("x", 1024)'; } > "$out/post.lua"
+  by_wrk "$1" "$2" -s "$out/post.lua"
+}
 load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in us (0 if the tool does not report them)
   local at=${port[$1]}
   case $2 in
@@ -201,6 +213,10 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
     tls-resumed) by_s_time "$3" $((at + 30)) -reuse ;;
     h2) by_h2load "$3" "https://127.0.0.1:$((at + 30))/small" ;;
     h2-server) by_wrk "$3" "http://127.0.0.1:$((at + 50))/small" ;;
+    post) by_post "$3" "http://127.0.0.1:$((at + 90))/small" ;;
+    post-buffered) by_post "$3" "http://127.0.0.1:$((at + 90))/small?buffered" ;;
+    upload) taskset -c $load_core "$here/upload" $((at + 90)) 19077 /upload "$3" ;;
+    upload-buffered) taskset -c $load_core "$here/upload" $((at + 90)) 19077 '/upload?buffered' "$3" ;;
     *) echo "bench: no scenario $2" >&2; exit 1 ;;
   esac
 }
