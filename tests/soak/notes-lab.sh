@@ -27,11 +27,11 @@ enter_work_directory() {
   trap 'exit 130' INT TERM HUP
 }
 
-# lab_up ENGINE: builds the lab.
+# lab_up ENGINE [SCRIPT]: builds the lab. SCRIPT is for sed, and edits the platform file.
 lab_up() {
   enter_work_directory
   cp -r "$soak/platform/notes" web
-  sed "s/postgresql/$1/" "$soak/platform/faults.yaml" >platform.yaml
+  sed -e "s/postgresql/$1/" -e "${2:-}" "$soak/platform/faults.yaml" >platform.yaml
   [ -z "${ENCRYPT:-}" ] || echo "network: {encrypt: $ENCRYPT}" >>platform.yaml
   aplomb lab up platform.yaml --disks
 }

@@ -34,6 +34,14 @@ public final class MachineDisk {
             """
                     .formatted(SIZE);
 
+    private static final String RESERVATION = "reservation";
+    private static final String LIMIT =
+            """
+            rm -f "$0"; free=$(df -m --output=avail "${0%/*}" | tail -n 1)
+            [ "$free" -le "$1" ] || fallocate -l "$((free - $1))M" "$0"
+            sync -f "${0%/*}"
+            """;
+
     /**
      * Processes that wait for a frozen file system cannot be killed. The script therefore runs
      * outside the machine, outlives the lab, and ends with a thaw once its input is closed.
@@ -110,6 +118,23 @@ public final class MachineDisk {
     /** Uses up all free space, until {@link #repair} or the next boot. */
     public void fill() throws IOException {
         machine.runChecked("sh", "-c", FILL, mountPoint().resolve(FILLER).toString());
+    }
+
+    /**
+     * Uses up all but some megabytes of the free space, until {@link #release}, also across boots.
+     */
+    public void limit(int freeMb) throws IOException {
+        machine.runChecked(
+                "sh",
+                "-ec",
+                LIMIT,
+                mountPoint().resolve(RESERVATION).toString(),
+                Integer.toString(freeMb));
+    }
+
+    /** Ends the effect of {@link #limit}. */
+    public void release() throws IOException {
+        Files.deleteIfExists(machine.file(mountPoint().resolve(RESERVATION)));
     }
 
     /** Makes writes wait for up to two seconds each, until {@link #repair} or the next boot. */

@@ -10,6 +10,7 @@ import io.aplomb.lab.Lab;
 import io.aplomb.lab.cli.LabControlProtocol.LabReply;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabService;
+import io.aplomb.lab.machine.MachineClock;
 import io.aplomb.platform.drill.Injection;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -46,6 +47,7 @@ final class LabRequestHandler {
 
     private final Lab lab;
     private final DrillFaults faults;
+    private final DrillConditions conditions;
     private final DrillRequests drill;
     private final IsolationMode mode;
     private final LabStatusFormatter status;
@@ -64,6 +66,7 @@ final class LabRequestHandler {
             CountDownLatch end) {
         this.lab = lab;
         this.faults = new DrillFaults(lab);
+        this.conditions = new DrillConditions(lab);
         this.drill = new DrillRequests(lab);
         this.mode = mode;
         this.status = status;
@@ -82,6 +85,11 @@ final class LabRequestHandler {
                 case "logs" -> new LabReply(0, String.join("\0", logs(arguments.getFirst())));
                 case "running" -> new LabReply(0, String.join("\0", running()));
                 case "has-disks" -> new LabReply(0, Boolean.toString(lab.hasDisks()));
+                case "has-clocks" -> new LabReply(0, Boolean.toString(MachineClock.isAvailable()));
+                case "skew-clock", "limit-disk", "allow-global-lock", "end-conditions" -> {
+                    conditions.handle(request.getFirst(), arguments);
+                    yield DONE;
+                }
                 case "runs" -> new LabReply(0, Boolean.toString(runs(arguments)));
                 case "observe" ->
                         new LabReply(
@@ -144,6 +152,7 @@ final class LabRequestHandler {
             for (LabMachine machine : lab.machines()) {
                 String _ = act("repair", List.of(machine.name()));
             }
+            conditions.end();
         } finally {
             actions.writeLock().unlock();
         }

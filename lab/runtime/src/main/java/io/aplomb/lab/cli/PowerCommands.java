@@ -63,7 +63,7 @@ final class PowerCommands {
         };
     }
 
-    private static MachineDisk disk(LabMachine machine) throws IOException {
+    static MachineDisk disk(LabMachine machine) throws IOException {
         return machine.disk()
                 .orElseThrow(() -> new IOException("the lab was not started with --disks"));
     }

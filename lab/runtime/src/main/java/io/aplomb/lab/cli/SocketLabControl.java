@@ -102,6 +102,32 @@ record SocketLabControl(Path lab) implements LabControl {
     }
 
     @Override
+    public boolean hasClocks() throws IOException {
+        return Boolean.parseBoolean(ask(List.of("has-clocks")));
+    }
+
+    @Override
+    public void skewClock(String machine, int seconds) throws IOException {
+        send("skew-clock", machine, Integer.toString(seconds));
+    }
+
+    @Override
+    public void limitDisk(String machine, int freeMb) throws IOException {
+        send("limit-disk", machine, Integer.toString(freeMb));
+    }
+
+    @Override
+    public void allowGlobalLock(String machine, int port, String user, boolean allowed)
+            throws IOException {
+        send("allow-global-lock", machine, Integer.toString(port), user, Boolean.toString(allowed));
+    }
+
+    @Override
+    public void endConditions() throws IOException {
+        send("end-conditions");
+    }
+
+    @Override
     public void repair(String machine) throws IOException {
         send("repair", machine);
     }

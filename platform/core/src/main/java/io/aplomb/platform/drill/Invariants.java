@@ -11,7 +11,41 @@ import java.util.Set;
 
 /** The checks of a random drill's observations. Each returns the first violation, if any. */
 public final class Invariants {
+    /** The longest time for which the status may have no problem while clients are not served. */
+    private static final long UNNOTICED_MS = 20_000;
+
     private Invariants() {}
+
+    /**
+     * One comparison of the status with the clients' view.
+     *
+     * @param atMs the time, on a monotonic clock
+     * @param unnoticed what the clients lacked although the status had no problem; otherwise empty
+     */
+    public record StatusSample(long atMs, Optional<String> unnoticed) {}
+
+    /**
+     * Checks that the status never had no problem throughout a long outage. The samples are in
+     * order.
+     */
+    public static Optional<String> noticed(List<StatusSample> samples) {
+        long sinceMs = Long.MAX_VALUE;
+        for (StatusSample sample : samples) {
+            if (sample.unnoticed().isEmpty()) {
+                sinceMs = Long.MAX_VALUE;
+                continue;
+            }
+            sinceMs = Math.min(sinceMs, sample.atMs());
+            if (sample.atMs() - sinceMs > UNNOTICED_MS) {
+                return Optional.of(
+                        "the status had no problem for %s, although %s"
+                                .formatted(
+                                        ReportText.seconds(sample.atMs() - sinceMs),
+                                        sample.unnoticed().get()));
+            }
+        }
+        return Optional.empty();
+    }
 
     /**
      * Checks that a role never had two holders at once. A role that nobody was seen to hold fails

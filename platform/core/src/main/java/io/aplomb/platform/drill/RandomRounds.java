@@ -24,8 +24,10 @@ import java.util.stream.Stream;
  * @param platform as its file has it, with any backups
  * @param disks whether the machines have disks that can be slowed, filled and replaced
  * @param releases whether the drill can make a new release of an application
+ * @param conditions those from which a round can have one
  */
-public record RandomRounds(long seed, Platform platform, boolean disks, boolean releases) {
+public record RandomRounds(
+        long seed, Platform platform, boolean disks, boolean releases, List<Condition> conditions) {
     /** A takeover begins after 3 s, so the next fault can come before, during or after it. */
     private static final long MAX_GAP_MS = 5_000;
 
@@ -46,6 +48,11 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
 
     /** More than the rounds of any drill, so that no two seeds share a round. */
     private static final long SEED_STRIDE = 1_000_003;
+
+    /** Copies the list. */
+    public RandomRounds {
+        conditions = List.copyOf(conditions);
+    }
 
     /**
      * Returns the round with a number. The faults of an even one last, and leave a set of machines
@@ -128,11 +135,20 @@ public record RandomRounds(long seed, Platform platform, boolean disks, boolean 
         }
         return new Round(
                 number,
+                condition(number),
                 task,
                 faults,
                 repairsMs,
                 atMs + random.nextLong(MIN_HOLD_MS, latestMs),
                 holdMs);
+    }
+
+    /** Two rounds in three have a condition. It does not change which faults a seed gives. */
+    private Optional<Condition> condition(int number) {
+        SplittableRandom random = new SplittableRandom(~(seed * SEED_STRIDE + number));
+        return conditions.isEmpty() || random.nextInt(3) == 0
+                ? Optional.empty()
+                : Optional.of(conditions.get(random.nextInt(conditions.size())));
     }
 
     /** Returns about the time that a task takes in a lab. */

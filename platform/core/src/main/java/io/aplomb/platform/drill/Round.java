@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
  * One round of a random drill. Its times are in milliseconds since its start, and every fault
  * begins before the first repair. Immutable.
  *
+ * @param condition what the application does meanwhile
  * @param task what the administrator is doing meanwhile
  * @param faults in the order of their times
  * @param repairsMs the time at which all faults of a machine end, for every machine
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
  */
 public record Round(
         int number,
+        Optional<Condition> condition,
         Optional<Task> task,
         List<Timed> faults,
         Map<String, Long> repairsMs,
@@ -71,13 +73,14 @@ public record Round(
 
     /** Returns what happens, in the imperative. */
     public String description() {
-        return "round %d: %s%s"
+        return "round %d: %s%s%s"
                 .formatted(
                         number,
                         faults.stream()
                                 .map(each -> each.fault().description())
                                 .collect(Collectors.joining(", ")),
                         task.map(each -> ", during " + each.description())
-                                .orElse(holdMs > 0 ? ", lasting" : ""));
+                                .orElse(holdMs > 0 ? ", lasting" : ""),
+                        condition.map(each -> ", under " + each.label()).orElse(""));
     }
 }

@@ -22,6 +22,16 @@ public final class WriteLedger {
         acknowledged.put(number, at);
     }
 
+    /** Returns the greatest number that a write has had. */
+    public synchronized int last() {
+        return lastNumber;
+    }
+
+    /** Returns the number of acknowledged writes that are not among some stored ones. */
+    public synchronized long missing(Set<Integer> stored) {
+        return acknowledged.keySet().stream().filter(number -> !stored.contains(number)).count();
+    }
+
     /** Returns whether some stored writes include all acknowledged ones. */
     public synchronized boolean isComplete(Set<Integer> stored) {
         return stored.containsAll(acknowledged.keySet());

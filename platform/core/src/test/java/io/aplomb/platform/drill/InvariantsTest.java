@@ -2,8 +2,10 @@ package io.aplomb.platform.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.platform.drill.Invariants.StatusSample;
 import io.aplomb.platform.job.Schedule;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,22 @@ class InvariantsTest {
         observe(65_000, "second");
 
         assertThat(startedOnce().orElseThrow()).startsWith("tick started twice: as first at");
+    }
+
+    @Test
+    void noticed_failsOnlyIfTheStatusMissesALongOutageThroughout() {
+        Optional<String> unnoticed = Optional.of("requests failed");
+        StatusSample first = new StatusSample(0, unnoticed);
+        StatusSample late = new StatusSample(22_000, unnoticed);
+
+        assertThat(Invariants.noticed(List.of(first, late)))
+                .contains("the status had no problem for 22.0 s, although requests failed");
+        assertThat(Invariants.noticed(List.of(first, new StatusSample(20_000, unnoticed))))
+                .isEmpty();
+        assertThat(
+                        Invariants.noticed(
+                                List.of(first, new StatusSample(9_000, Optional.empty()), late)))
+                .isEmpty();
     }
 
     @Test

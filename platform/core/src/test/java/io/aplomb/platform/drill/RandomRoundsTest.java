@@ -34,6 +34,7 @@ class RandomRoundsTest {
                     backups: {to: /mnt/backups}
                     """;
 
+    private static final int ROUNDS_WITH_EVERY_CONDITION = 100;
     private static final int COUNT = Seeds.rounds(300);
 
     /** The rounds of seed 1 on the full platform. */
@@ -52,7 +53,12 @@ class RandomRoundsTest {
 
     private static List<Round> rounds(long seed, String file, boolean disksAndReleases) {
         RandomRounds rounds =
-                new RandomRounds(seed, platform(file), disksAndReleases, disksAndReleases);
+                new RandomRounds(
+                        seed,
+                        platform(file),
+                        disksAndReleases,
+                        disksAndReleases,
+                        Condition.possible(platform(file), disksAndReleases, true));
         return IntStream.rangeClosed(1, COUNT).mapToObj(rounds::round).toList();
     }
 
@@ -70,7 +76,7 @@ class RandomRoundsTest {
     void round_staysTheSameInEveryBuild() {
         assertThat(drill.getFirst().description())
                 .isEqualTo(
-                        "round 1: hang the daemon on node3, make the disk of node3 read-only, during the backup 'database'");
+                        "round 1: hang the daemon on node3, make the disk of node3 read-only, during the backup 'database', under temporary-data");
     }
 
     @Test
@@ -117,6 +123,35 @@ class RandomRoundsTest {
             assertThat(faults(drill).map(Injection::kind)).contains(Kind.values());
             assertThat(tasks).extracting(Task::kind).contains(Task.Kind.values());
         }
+    }
+
+    @Test
+    void longDrill_hasEveryConditionOfItsEngines_andRoundsWithoutOne() {
+        assertThat(conditions(FULL.replace("postgresql", "mariadb"), true))
+                .containsExactlyInAnyOrder(Condition.values());
+        assertThat(conditions(FULL, false))
+                .doesNotContain(Condition.GLOBAL_LOCK, Condition.LOW_DISK)
+                .contains(Condition.NO_KEY);
+        assertThat(conditions(BARE + "valkey: {on: [node1, node2]}\n", true))
+                .doesNotContain(Condition.DDL)
+                .contains(Condition.CONNECTIONS);
+        assertThat(conditions(BARE, true)).isEmpty();
+        assertThat(drill).anyMatch(round -> round.condition().isEmpty());
+    }
+
+    private static List<Condition> conditions(String file, boolean disks) {
+        RandomRounds rounds =
+                new RandomRounds(
+                        1,
+                        platform(file),
+                        false,
+                        false,
+                        Condition.possible(platform(file), disks, true));
+        return IntStream.rangeClosed(1, ROUNDS_WITH_EVERY_CONDITION)
+                .mapToObj(rounds::round)
+                .flatMap(round -> round.condition().stream())
+                .distinct()
+                .toList();
     }
 
     @Test

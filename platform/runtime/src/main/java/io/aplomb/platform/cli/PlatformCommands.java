@@ -14,10 +14,12 @@ import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.apply.Terminal;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.drill.Condition;
 import io.aplomb.platform.drill.Fault;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportHtml;
 import io.aplomb.platform.drill.ReportText;
+import io.aplomb.platform.drill.run.ConditionDrill;
 import io.aplomb.platform.drill.run.Drill;
 import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.drill.run.RandomDrill;
@@ -249,6 +251,7 @@ public record PlatformCommands(
 
     private int drill(Arguments command) throws IOException, InterruptedException {
         Optional<RandomOptions> random = RandomOptions.of(command);
+        List<Condition> conditions = ConditionOption.of(command);
         Optional<Duration> limit = limit(command);
         Source source = source(command);
         Set<Fault.Kind> kinds = kinds(command.list(PlatformSpec.ONLY));
@@ -257,6 +260,9 @@ public record PlatformCommands(
         random.ifPresent(each -> out.println("Seed " + each.seed()));
         try (RunLock lock = new RunLock(cluster(), "drill")) {
             lockSites(lock, command, source);
+            if (!conditions.isEmpty()) {
+                return show(new ConditionDrill(drill, limit).run(conditions, pages), command);
+            }
             if (random.isEmpty()) {
                 return show(
                         drill.run(kinds, command.list(PlatformSpec.SKIP), pages, limit), command);

@@ -46,6 +46,7 @@ public final class PlatformSpec {
     static final String PAGE = "--page";
     static final String LIMIT = "--limit";
     static final String RANDOM = "--random";
+    static final String CONDITIONS = "--conditions";
     static final String SEED = "--seed";
     static final String ROUNDS = "--rounds";
     static final String JSON = "--json";

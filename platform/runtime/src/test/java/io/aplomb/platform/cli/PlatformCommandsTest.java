@@ -89,7 +89,13 @@ class PlatformCommandsTest {
                         "--random --rounds 5-3",
                         "'5-3' names no rounds",
                         "--random --only machine",
-                        "leave out --only");
+                        "leave out --only",
+                        "--conditions all",
+                        "so it needs a lab",
+                        "--conditions no-kye",
+                        "'no-key'",
+                        "--conditions ddl --only machine",
+                        "has its own faults");
 
         errors.forEach(
                 (options, error) -> {

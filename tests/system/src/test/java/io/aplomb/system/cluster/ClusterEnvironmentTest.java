@@ -1,12 +1,13 @@
 package io.aplomb.system.cluster;
 
 import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.MachineClock;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
 import io.aplomb.system.cluster.lab.ClusterLab;
 import io.aplomb.system.cluster.lab.ClusterUnderLoad;
-import io.aplomb.system.cluster.lab.MachineClock;
 import io.aplomb.system.cluster.lab.StateDisk;
+import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -43,6 +44,7 @@ class ClusterEnvironmentTest {
                         List.of("n1", "n2", "n3"),
                         List.of("192.168.1."));
         for (LabMachine machine : lab.machines()) {
+            RequiredTool.path("faketime");
             MachineClock.install(machine);
             StateDisk.create(machine);
         }

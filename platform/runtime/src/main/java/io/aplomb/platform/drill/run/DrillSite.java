@@ -9,6 +9,7 @@ import io.aplomb.databases.failover.Change;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.drill.Condition;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
@@ -72,6 +73,53 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
                         .admitDrill(platform().address(server), admitted ? ports : List.of());
             }
         }
+    }
+
+    /** Returns the names of the replica sets, with the database first. */
+    List<String> sets() {
+        List<String> sets = new ArrayList<>();
+        platform().database().ifPresent(_ -> sets.add(Database.SET));
+        platform().valkeys().forEach(valkey -> sets.add(valkey.set()));
+        return sets;
+    }
+
+    List<String> servers(String set) {
+        return valkey(set)
+                .map(Valkey::on)
+                .orElseGet(() -> platform().database().orElseThrow().on());
+    }
+
+    int port(String set) {
+        return valkey(set)
+                .map(Valkey::port)
+                .orElseGet(() -> platform().database().orElseThrow().port());
+    }
+
+    private Optional<Valkey> valkey(String set) {
+        return platform().valkeys().stream().filter(valkey -> valkey.set().equals(set)).findFirst();
+    }
+
+    /** Returns the conditions that a lab can create at this site. */
+    List<Condition> conditions(LabControl lab) throws IOException {
+        return Condition.possible(platform(), lab.hasDisks(), lab.hasClocks());
+    }
+
+    /** Returns the first problem of the status. */
+    Optional<String> problem() throws IOException {
+        return Health.problems(desired, cluster.snapshot()).stream().findFirst();
+    }
+
+    /** Waits until the status has no problem. */
+    void awaitRedundancy() throws IOException, InterruptedException {
+        cluster.await(
+                Trial.RECOVERY_LIMIT,
+                () -> {
+                    try {
+                        return problem();
+                    } catch (IOException booting) {
+                        return Optional.of(String.valueOf(booting.getMessage()));
+                    }
+                });
     }
 
     String primary() throws IOException {
@@ -140,9 +188,15 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
 
     void switchOver(String set, String machine)
             throws CommandFailure, IOException, InterruptedException {
+        switchOver(set, machine, false);
+    }
+
+    /** Moves a primary. With {@code cut}, the transactions that stay open are rolled back. */
+    void switchOver(String set, String machine, boolean cut)
+            throws CommandFailure, IOException, InterruptedException {
         cluster.databases()
                 .switchOver(
-                        set, new Change.Switchover(machine, DatabaseAdmin.DRAIN.toMillis(), false));
+                        set, new Change.Switchover(machine, DatabaseAdmin.DRAIN.toMillis(), cut));
     }
 
     String location(String resource) throws IOException {

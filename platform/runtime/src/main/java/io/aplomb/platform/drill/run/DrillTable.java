@@ -2,6 +2,7 @@ package io.aplomb.platform.drill.run;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.drill.Tenures;
+import io.aplomb.platform.drill.Workload;
 import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Database;
 import java.io.IOException;
@@ -14,23 +15,42 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The table {@code aplomb_drill} in the applications' database. */
+/** The clients of one {@link Workload} in the applications' database. */
 final class DrillTable implements DrillData {
+    private static final Logger LOG = LoggerFactory.getLogger(DrillTable.class);
+
     /** Longer than a commit waits for a silent replica. */
     private static final int TIMEOUT_S = 15;
 
     private static final int CONNECT_TIMEOUT_S = 2;
-    private static final long INTERVAL_MS = 50;
 
     private final WriteLedger ledger = new WriteLedger();
     private final Tenures writers = new Tenures();
     private final Database database;
     private final String password;
 
+    private final Workload workload;
+
     DrillTable(Database database, String password) {
+        this(database, password, Workload.LEDGER);
+    }
+
+    private DrillTable(Database database, String password, Workload workload) {
+        this.workload = workload;
         this.database = database;
         this.password = password;
+    }
+
+    /** Returns the clients of another workload in the same database. */
+    DrillTable with(Workload other) {
+        return new DrillTable(database, password, other);
+    }
+
+    Workload workload() {
+        return workload;
     }
 
     @Override
@@ -50,7 +70,7 @@ final class DrillTable implements DrillData {
 
     @Override
     public long intervalMs() {
-        return INTERVAL_MS;
+        return workload.intervalMs();
     }
 
     @Override
@@ -92,10 +112,31 @@ final class DrillTable implements DrillData {
     public Writer open(DrillSite site, String machine) throws IOException {
         Connection connection = sql(() -> connect(site, machine));
         return new Writer() {
+            private final ConnectionLeak leak =
+                    new ConnectionLeak(() -> sql(() -> connect(site, machine)));
+            private boolean holds;
+
+            private boolean send(int number) throws SQLException {
+                try (Statement statement = connection.createStatement()) {
+                    if (workload.kind() != Workload.Kind.EVERY_SERVER && isReadOnly(statement)) {
+                        return false;
+                    }
+                    if (!holds) {
+                        execute(statement, workload.hold(), number);
+                        holds = true;
+                    }
+                    execute(statement, workload.write(), number);
+                }
+                if (workload.kind() == Workload.Kind.LEAK) {
+                    leak.exhaust();
+                }
+                return true;
+            }
+
             @Override
             public boolean write(int number) throws IOException {
                 long startMs = System.currentTimeMillis();
-                boolean written = sql(() -> insert(connection, number));
+                boolean written = sql(() -> send(number));
                 if (written) {
                     writers.confirm(machine, startMs, System.currentTimeMillis());
                 } else {
@@ -107,6 +148,7 @@ final class DrillTable implements DrillData {
             @Override
             public void close() throws IOException {
                 writers.interrupt(machine);
+                leak.close();
                 try {
                     connection.close();
                 } catch (SQLException failed) {
@@ -116,29 +158,37 @@ final class DrillTable implements DrillData {
         };
     }
 
-    private boolean insert(Connection connection, int number) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            try (ResultSet readOnly =
-                    statement.executeQuery(
-                            isPostgresql() ? "SELECT pg_is_in_recovery()" : "SELECT @@read_only")) {
-                if (!readOnly.next() || readOnly.getBoolean(1)) {
-                    return false;
-                }
-            }
-            return statement.executeUpdate("INSERT INTO aplomb_drill VALUES (" + number + ")") == 1;
+    private boolean isReadOnly(Statement statement) throws SQLException {
+        try (ResultSet readOnly =
+                statement.executeQuery(
+                        isPostgresql() ? "SELECT pg_is_in_recovery()" : "SELECT @@read_only")) {
+            return !readOnly.next() || readOnly.getBoolean(1);
+        }
+    }
+
+    private static void execute(Statement statement, List<String> texts, int number)
+            throws SQLException {
+        for (String text : texts) {
+            statement.execute(Workload.numbered(text, number));
         }
     }
 
     @Override
     public Set<Integer> read(DrillSite site) throws IOException {
-        String primary = site.primary();
+        return read(site, site.primary());
+    }
+
+    /** Returns the numbers that one server has. */
+    Set<Integer> read(DrillSite site, String server) throws IOException {
         return sql(
                 () -> {
                     Set<Integer> numbers = new HashSet<>();
-                    try (Connection connection = connect(site, primary);
+                    try (Connection connection = connect(site, server);
                             Statement statement = connection.createStatement();
                             ResultSet rows =
-                                    statement.executeQuery("SELECT id FROM aplomb_drill")) {
+                                    statement.executeQuery(
+                                            "SELECT id FROM %s WHERE id > 0"
+                                                    .formatted(workload.table()))) {
                         while (rows.next()) {
                             numbers.add(rows.getInt(1));
                         }
@@ -150,21 +200,46 @@ final class DrillTable implements DrillData {
     @Override
     public void create(DrillSite site) throws IOException {
         remove(site);
-        execute(site, "CREATE TABLE aplomb_drill (id integer PRIMARY KEY)");
+        execute(site, workload.setUp());
     }
 
     @Override
     public void remove(DrillSite site) throws IOException {
-        execute(site, "DROP TABLE IF EXISTS aplomb_drill");
+        if (!workload.table().isEmpty()) {
+            execute(site, List.of("DROP TABLE IF EXISTS " + workload.table()));
+        }
     }
 
-    private void execute(DrillSite site, String text) throws IOException {
+    /**
+     * Commits the transactions that the clients have prepared. A failure shows as a missing row.
+     */
+    void commit(DrillSite site) throws IOException {
+        if (workload.commit().isEmpty()) {
+            return;
+        }
+        String primary = site.primary();
+        try (Connection connection = connect(site, primary);
+                Statement statement = connection.createStatement()) {
+            for (int number = 1; number <= ledger.last(); number++) {
+                try {
+                    execute(statement, List.of(workload.commit()), number);
+                } catch (SQLException notPrepared) {
+                    LOG.debug("transaction {}: {}", number, notPrepared.getMessage());
+                }
+            }
+        } catch (SQLException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+    }
+
+    private void execute(DrillSite site, List<String> texts) throws IOException {
         String primary = site.primary();
         sql(
                 () -> {
                     try (Connection connection = connect(site, primary);
                             Statement statement = connection.createStatement()) {
-                        return statement.execute(text);
+                        execute(statement, texts, 0);
+                        return true;
                     }
                 });
     }
@@ -173,11 +248,15 @@ final class DrillTable implements DrillData {
         T run() throws SQLException;
     }
 
-    private static <T> T sql(Access<T> access) throws IOException {
+    private <T> T sql(Access<T> access) throws IOException {
         try {
             return access.run();
         } catch (SQLException failed) {
-            throw new IOException("the table aplomb_drill: " + failed.getMessage(), failed);
+            throw new IOException(
+                    (workload.table().isEmpty() ? "the database" : "the table " + workload.table())
+                            + ": "
+                            + failed.getMessage(),
+                    failed);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.platform.drill.run;
 
 import io.aplomb.databases.valkey.ValkeyConnection;
+import io.aplomb.platform.drill.Workload;
 import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Valkey;
 import java.io.IOException;
@@ -10,19 +11,42 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The key {@code aplomb:drill} in an application's Valkey, outside the application's databases. */
+/**
+ * The clients of one {@link Workload} in an application's Valkey, outside the application's
+ * databases.
+ */
 final class DrillValkey implements DrillData {
     private static final String KEY = "aplomb:drill";
-    private static final long INTERVAL_MS = 50;
+    private static final Workload LEDGER =
+            new Workload(
+                    Workload.Kind.ROWS,
+                    KEY,
+                    List.of(),
+                    List.of(),
+                    List.of("SADD|" + KEY + "|#"),
+                    "",
+                    Workload.LEDGER.intervalMs());
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final WriteLedger ledger = new WriteLedger();
     private final Valkey valkey;
     private final String password;
 
+    private final Workload workload;
+
     DrillValkey(Valkey valkey, String password) {
+        this(valkey, password, LEDGER);
+    }
+
+    private DrillValkey(Valkey valkey, String password, Workload workload) {
+        this.workload = workload;
         this.valkey = valkey;
         this.password = password;
+    }
+
+    /** Returns the clients of another workload, whose keys expire, in the same set. */
+    DrillValkey with(Workload other) {
+        return new DrillValkey(valkey, password, other);
     }
 
     @Override
@@ -37,7 +61,7 @@ final class DrillValkey implements DrillData {
 
     @Override
     public long intervalMs() {
-        return INTERVAL_MS;
+        return workload.intervalMs();
     }
 
     @Override
@@ -61,6 +85,7 @@ final class DrillValkey implements DrillData {
     @Override
     public Writer open(DrillSite site, String machine) throws IOException {
         ValkeyConnection connection = connect(site, machine);
+        ConnectionLeak leak = new ConnectionLeak(() -> connect(site, machine));
         return new Writer() {
             @Override
             public boolean write(int number) throws IOException {
@@ -68,12 +93,18 @@ final class DrillValkey implements DrillData {
                     return false;
                 }
                 connection.call("SELECT", ValkeyConnection.OWN_DATABASE);
-                connection.call("SADD", KEY, number);
+                for (String command : workload.write()) {
+                    connection.call((Object[]) Workload.numbered(command, number).split("\\|"));
+                }
+                if (workload.kind() == Workload.Kind.LEAK) {
+                    leak.exhaust();
+                }
                 return true;
             }
 
             @Override
             public void close() throws IOException {
+                leak.close();
                 connection.close();
             }
         };

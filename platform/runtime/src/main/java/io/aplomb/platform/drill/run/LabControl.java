@@ -38,6 +38,27 @@ public interface LabControl extends Power {
     /** Causes a fault of one machine or of the network, other than the kill of a server. */
     void inject(Injection fault) throws IOException;
 
+    /** Returns whether the lab can set the clock of a machine. */
+    boolean hasClocks() throws IOException;
+
+    /**
+     * Sets the wall clock of a machine ahead, until {@link #endConditions}. The first call for a
+     * machine reboots it.
+     */
+    void skewClock(String machine, int seconds) throws IOException;
+
+    /** Uses up all but some megabytes of a machine's disk, until {@link #endConditions}. */
+    void limitDisk(String machine, int freeMb) throws IOException;
+
+    /**
+     * Grants or revokes a user's privilege to take the global read lock of a MariaDB or MySQL
+     * primary.
+     */
+    void allowGlobalLock(String machine, int port, String user, boolean allowed) throws IOException;
+
+    /** Corrects all clocks, and frees the space that {@link #limitDisk} has used. */
+    void endConditions() throws IOException;
+
     /** Ends all faults of a machine: it is then on, and its daemon runs. */
     void repair(String machine) throws IOException;
 

@@ -3,6 +3,7 @@ package io.aplomb.platform.drill.run;
 import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.drill.Condition;
 import io.aplomb.platform.drill.Invariants;
 import io.aplomb.platform.drill.RandomRounds;
 import io.aplomb.platform.drill.Report;
@@ -71,7 +72,8 @@ public final class RandomDrill {
                         seed,
                         source.contents().main(),
                         lab.hasDisks(),
-                        administrator.releaseDirectory().isPresent());
+                        administrator.releaseDirectory().isPresent(),
+                        site.conditions(lab));
         List<Report.Trial> trials = new ArrayList<>();
         LabControl.Cleanup cleanup = lab.repairAtExit();
         try (RoleWatch roles = new RoleWatch(site.desired(), lab)) {
@@ -109,6 +111,8 @@ public final class RandomDrill {
             notTried.add(
                     "the loss of unsynced writes, faults of disks, and replacements, which need aplomb lab up --disks");
         }
+        notTried.addAll(
+                CheckedRound.notTried(site, List.of(Condition.CLOCK_SKEW), rounds.conditions()));
         if (!rounds.releases()) {
             notTried.add("apply, because no application has a directory of files");
         }
@@ -122,23 +126,21 @@ public final class RandomDrill {
     private Report.Trial attempt(Round round, boolean isLast, Clients.Work work, RoleWatch roles)
             throws InterruptedException {
         List<DrillSite> sites = List.of(site);
-        try (Trial trial = new Trial(sites, work, Optional.of(lab), limit, false);
-                WriteLoad committing = new WriteLoad(commits, sites, () -> site);
+        try (WriteLoad committing = new WriteLoad(commits, sites, () -> site);
                 DaemonRestarts restarts =
                         new DaemonRestarts(lab, site.platform().machines().keySet(), note)) {
             Report.Trial result =
-                    trial.run(
-                            KIND,
-                            () ->
-                                    new Event(
-                                            round.description(),
-                                            () -> cause(round, trial.watch(), restarts)),
-                            drill.out());
+                    new CheckedRound(drill, work, limit)
+                            .run(
+                                    KIND,
+                                    round.condition(),
+                                    trial ->
+                                            new Event(
+                                                    round.description(),
+                                                    () -> cause(round, trial.watch(), restarts)),
+                                    drill.out());
             List<String> violations = new ArrayList<>(roles.violations());
-            if (work.table().orElse(null) instanceof DrillTable table) {
-                Invariants.exclusive("the database's writer", table.writers().all())
-                        .ifPresent(violations::add);
-            }
+
             try {
                 Invariants.committed(committing.finish(_ -> Optional.empty()))
                         .ifPresent(violations::add);
@@ -149,8 +151,6 @@ public final class RandomDrill {
                 violations.add("the cluster does not answer: " + unanswered.getMessage());
             }
             return result.withViolations(violations);
-        } catch (IOException failed) {
-            return Drill.unmeasured(KIND, round.description(), failed);
         }
     }
 

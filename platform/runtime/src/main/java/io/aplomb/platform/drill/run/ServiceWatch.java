@@ -27,12 +27,20 @@ final class ServiceWatch {
     private final Duration limit;
     private final FaultHistory history;
     private Optional<Period> held = Optional.empty();
+    private boolean pagesFail;
 
     ServiceWatch(DrillSite site, RequestLoad requests, Duration limit) {
         this.site = site;
         this.requests = requests;
         this.limit = limit;
         this.history = new FaultHistory(site.platform(), SystemClock.nowMs());
+    }
+
+    /**
+     * Records that the application makes its own pages fail, so that no machine could serve them.
+     */
+    void expectFailingPages() {
+        pagesFail = true;
     }
 
     /** Records a fault that is about to be caused. */
@@ -59,14 +67,17 @@ final class ServiceWatch {
         long fromMs = SystemClock.nowMs();
         Poll poll = new Poll(limit.plusMillis(ServiceCheck.STABLE_MS), POLL_MS);
         Thread.sleep(least);
-        boolean _ = poll.until(() -> !history.couldServe() || requests.isStable());
+        boolean _ = poll.until(() -> pagesFail || !history.couldServe() || requests.isStable());
         held = Optional.of(new Period(fromMs, SystemClock.nowMs()));
     }
 
     /** Adds the measurements and the violations to the result of clients that have ended. */
     Report.Trial judge(Report.Trial trial) throws InterruptedException {
         ServiceCheck check = new ServiceCheck(history, requests.failures(), held, limit.toMillis());
-        List<String> violations = new ArrayList<>(check.needlessOutage().stream().toList());
+        List<String> violations = new ArrayList<>();
+        if (!pagesFail) {
+            check.needlessOutage().ifPresent(violations::add);
+        }
         if (!check.longOutages().isEmpty()) {
             try {
                 check.silentOutage(alarms()).ifPresent(violations::add);

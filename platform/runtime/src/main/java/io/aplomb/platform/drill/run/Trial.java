@@ -24,7 +24,7 @@ final class Trial implements AutoCloseable {
     /** The time for the clients to connect, and for the cluster to take a lost machine's work. */
     static final Duration SERVICE_LIMIT = Duration.ofSeconds(60);
 
-    private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(5);
+    static final Duration RECOVERY_LIMIT = Duration.ofMinutes(5);
 
     /** A site that returns may have to copy all its data. */
     private static final Duration SITE_RECOVERY_LIMIT = Duration.ofMinutes(15);
@@ -69,13 +69,18 @@ final class Trial implements AutoCloseable {
         this.watch = new ServiceWatch(site, clients.requests(), limit);
     }
 
+    /** Returns what the clients lack at present. Any thread may call it. */
+    Optional<String> clientProblem() {
+        return clients.problem();
+    }
+
     ServiceWatch watch() {
         return watch;
     }
 
     /** The source of an event, which may depend on the state of the platform. */
     interface EventSource {
-        Event get() throws IOException;
+        Event get() throws IOException, InterruptedException;
     }
 
     Report.Trial run(Fault fault, Consumer<String> announce)
@@ -258,23 +263,25 @@ final class Trial implements AutoCloseable {
                 });
     }
 
-    private interface Move {
+    /** A planned move. */
+    interface Move {
         void run() throws CommandFailure, IOException, InterruptedException;
     }
 
     private static Event move(String description, Move move) {
-        return new Event(
-                description,
-                () -> {
-                    try {
-                        move.run();
-                        return Optional.empty();
-                    } catch (CommandFailure refused) {
-                        return Optional.of(refused.reason());
-                    } catch (IOException refused) {
-                        return Optional.of(String.valueOf(refused.getMessage()));
-                    }
-                });
+        return new Event(description, () -> refusalOf(move));
+    }
+
+    /** Performs a move, and returns the reason if it is refused. */
+    static Optional<String> refusalOf(Move move) throws InterruptedException {
+        try {
+            move.run();
+            return Optional.empty();
+        } catch (CommandFailure refused) {
+            return Optional.of(refused.reason());
+        } catch (IOException refused) {
+            return Optional.of(String.valueOf(refused.getMessage()));
+        }
     }
 
     private Event kill(String description, String machine, int port) {

@@ -39,6 +39,7 @@ final class WriteLoad implements AutoCloseable {
     private long acknowledged;
     private long lastNs = System.nanoTime();
     private long pauseNs;
+    private String lastFailure = "";
 
     /**
      * Starts the clients.
@@ -70,6 +71,9 @@ final class WriteLoad implements AutoCloseable {
                     } while (!ended.await(data.intervalMs(), TimeUnit.MILLISECONDS));
                 } catch (IOException failed) {
                     LOG.debug("{}: {}", machine, failed.getMessage());
+                    synchronized (this) {
+                        lastFailure = String.valueOf(failed.getMessage());
+                    }
                 }
             } while (!ended.await(RECONNECT_MS, TimeUnit.MILLISECONDS));
         } catch (InterruptedException _) {
@@ -95,6 +99,16 @@ final class WriteLoad implements AutoCloseable {
         lastNs = nowNs;
     }
 
+    /** Returns whether any write has been acknowledged. */
+    synchronized boolean hasWritten() {
+        return acknowledged > 0;
+    }
+
+    /** Returns the reason why a client has last lost its connection, or an empty text. */
+    synchronized String lastFailure() {
+        return lastFailure;
+    }
+
     /** Returns the problem, unless a write has just been acknowledged. */
     synchronized Optional<String> problem() {
         boolean served =
@@ -109,13 +123,7 @@ final class WriteLoad implements AutoCloseable {
     /** Ends the clients, and compares the acknowledged writes with those of the active site. */
     Report.Writes finish(Function<String, Optional<Announcement>> announcements)
             throws IOException, InterruptedException {
-        close();
-        for (Thread each : writers) {
-            if (!each.join(Trial.SERVICE_LIMIT)) {
-                writers.forEach(Thread::interrupt);
-                throw new IOException("a write has neither succeeded nor failed");
-            }
-        }
+        awaitEnd();
         DrillSite site = active.get();
         Set<Integer> stored = read(site);
         Poll visible = new Poll(VISIBILITY_LIMIT, RECONNECT_MS);
@@ -129,6 +137,17 @@ final class WriteLoad implements AutoCloseable {
                             TimeUnit.NANOSECONDS.toMillis(pauseNs),
                             stored,
                             announcements.apply(data.kind()));
+        }
+    }
+
+    /** Ends the clients, and waits until they have closed their connections. */
+    void awaitEnd() throws IOException, InterruptedException {
+        close();
+        for (Thread each : writers) {
+            if (!each.join(Trial.SERVICE_LIMIT)) {
+                writers.forEach(Thread::interrupt);
+                throw new IOException("a write has neither succeeded nor failed");
+            }
         }
     }
 

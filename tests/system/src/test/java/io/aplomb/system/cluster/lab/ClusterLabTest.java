@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.lab.machine.MachineClock;
 import io.aplomb.lab.machine.ProgramResult;
 import io.aplomb.lab.machine.Signal;
 import io.aplomb.system.RunsConcurrently;
@@ -159,6 +160,7 @@ class ClusterLabTest {
     void clock_jumpsOnOneMachineAlone() throws Exception {
         try (ClusterLab lab = lab()) {
             LabMachine n1 = lab.machine("n1");
+            RequiredTool.path("faketime");
             MachineClock clock = MachineClock.install(n1);
             assertThat(secondsAhead(lab)).isBetween(-60L, 60L);
             clock.jump(86_400);

@@ -1,23 +1,40 @@
-package io.aplomb.system.cluster.lab;
+package io.aplomb.lab.machine;
 
-import io.aplomb.lab.machine.LabMachine;
-import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Per-machine wall clock, implemented with libfaketime. It is correct until {@link #jump}.
+ * The wall clock of one machine, implemented with libfaketime. It is correct until {@link #jump}.
  * Monotonic clocks are unaffected, as when an administrator sets the time.
  */
 public final class MachineClock {
-    private static final String FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
+    private static final List<String> LIBRARY_DIRECTORIES =
+            List.of(
+                    "/usr/lib/x86_64-linux-gnu",
+                    "/usr/lib/aarch64-linux-gnu",
+                    "/usr/lib64",
+                    "/usr/lib");
 
     private final Path directory;
 
     private MachineClock(Path directory) {
         this.directory = directory;
+    }
+
+    private static Optional<Path> library() {
+        return LIBRARY_DIRECTORIES.stream()
+                .map(directory -> Path.of(directory, "faketime/libfaketimeMT.so.1"))
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /** Returns whether this computer has libfaketime. */
+    public static boolean isAvailable() {
+        return library().isPresent();
     }
 
     /** Returns the clock installed on a machine. */
@@ -27,10 +44,15 @@ public final class MachineClock {
 
     /** Installs a clock for all programs started on a machine from now on. */
     public static MachineClock install(LabMachine machine) throws IOException {
-        RequiredTool.path("faketime");
+        Path library =
+                library()
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "libfaketime is missing; install the package faketime"));
         MachineClock clock = of(machine);
         clock.jump(0);
-        machine.setVariable("LD_PRELOAD", FAKETIME);
+        machine.setVariable("LD_PRELOAD", library.toString());
         machine.setVariable("FAKETIME_TIMESTAMP_FILE", clock.file().toString());
         machine.setVariable("FAKETIME_DONT_FAKE_MONOTONIC", "1");
         // otherwise timed waits in a JVM take twice as long and use most of a CPU
