@@ -1,0 +1,20 @@
+<?php
+$wgSitename = 'Wiki';
+$wgServer = 'http://192.0.2.100';
+$wgScriptPath = '';
+$wgArticlePath = '/wiki/$1';
+$wgDBtype = 'mysql';
+$wgDBserver = getenv('DATABASE_HOST') . ':' . getenv('DATABASE_PORT');
+$wgDBname = getenv('DATABASE_NAME');
+$wgDBuser = getenv('DATABASE_USER');
+$wgDBpassword = getenv('DATABASE_PASSWORD');
+$wgDBTableOptions = 'ENGINE=InnoDB, DEFAULT CHARSET=binary';
+$wgSecretKey = getenv('WIKI_KEY');
+$wgObjectCaches['redis'] = ['class' => 'RedisBagOStuff', 'servers' => [getenv('REDIS_HOST') . ':' . getenv('REDIS_PORT')], 'password' => getenv('REDIS_PASSWORD')];
+$wgMainCacheType = $wgSessionCacheType = 'redis';
+$wgEnableUploads = true;
+$wgUploadDirectory = getenv('FILES');
+$wgUploadPath = '/images';
+$wgJobRunRate = 0;
+wfLoadSkin('Vector');
+$wgDefaultSkin = 'vector';
