@@ -304,6 +304,10 @@ record AgentCall(
             ports.addAll(platform.entryPorts());
         }
         platform.database().ifPresent(_ -> ports.add(Database.LOCAL_PORT));
+        // With the drill's port at every site, a link to another site restarts no instance.
+        platform.database()
+                .filter(database -> runsOnAny(database.on()))
+                .ifPresent(database -> ports.add(NetworkPolicy.settingsOf(database).drillPort()));
         // With the servers' port on every machine, a server can move without a restart of the
         // instances.
         platform.valkeys()

@@ -147,11 +147,15 @@ public record NetworkPolicy(
         return ports;
     }
 
+    /** Returns the settings from which a database's other ports follow. */
+    static Settings settingsOf(Database database) {
+        return new Settings(Database.SET, database.engine(), Map.of())
+                .with(Option.PORT, Integer.toString(database.port()));
+    }
+
     private static List<InternalPort> databasePorts(
             Platform platform, Database database, String machine) {
-        Settings settings =
-                new Settings(Database.SET, database.engine(), Map.of())
-                        .with(Option.PORT, Integer.toString(database.port()));
+        Settings settings = settingsOf(database);
         if (!database.on().contains(machine)) {
             return database.engine().isGroup() && !platform.nodes().contains(machine)
                     ? List.of(InternalPort.tcp(Integer.parseInt(settings.text(Option.GROUP_PORT))))
