@@ -1,3 +1,4 @@
+#!/bin/sh
 # Links the files of the package that the web server may serve or run.
 set -e
 mkdir -p public

@@ -1,3 +1,4 @@
+#!/bin/sh
 # Creates the tables in the first release, and updates them in every one.
 set -e
 m=/usr/share/mediawiki/maintenance

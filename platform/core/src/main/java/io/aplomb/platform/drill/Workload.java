@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The statements that one kind of client sends during a drill. In a statement, {@code #} stands for
- * the number of the write. The words of a Valkey command are separated by {@code |}. Immutable.
+ * the number of the write. The arguments of a Valkey command are separated by {@code |}. Immutable.
  *
  * @param table the table that it creates; empty if it has none of its own
  * @param setUp run once, on the primary
