@@ -178,6 +178,10 @@ final class RunProperties {
 
     private void checkKill(FakePlatform uninterrupted, String failing, String error, Random random)
             throws Exception {
+        // A run that fails at its first change has no change after which it could be killed.
+        if (uninterrupted.cluster.log.isEmpty()) {
+            return;
+        }
         Outcome expected = outcome(uninterrupted, error);
         int change = random.nextInt(uninterrupted.cluster.log.size());
         FakePlatform platform = build();
