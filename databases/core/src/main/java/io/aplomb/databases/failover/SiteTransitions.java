@@ -82,6 +82,10 @@ final class SiteTransitions {
                 .withEvent(nowMs, Kind.SITE, it.primary(), "is the primary, at the other site");
     }
 
+    /**
+     * Returns the set with a member as its primary. The floor of a takeover is below the end of
+     * that member's log, so no failover is safe until a replica is known to have the whole log.
+     */
     private static ReplicaSet activated(ReplicaSet set, Change.Activate it, long nowMs) {
         if (!set.isPassive()
                 || set.find(it.node()).filter(each -> each.state() != State.OFFLINE).isEmpty()) {
@@ -102,7 +106,7 @@ final class SiteTransitions {
                                                         epoch,
                                                         "")))
                 .withEpoch(epoch, it.node(), new Phase.Promoting())
-                .with(new Voters(Set.of(), set.settings().blocksWithoutReplica(), it.floor()))
+                .with(new Voters(Set.of(), false, it.floor()))
                 .withEvent(nowMs, Kind.SITE, it.node(), "takes over from the other site");
     }
 
