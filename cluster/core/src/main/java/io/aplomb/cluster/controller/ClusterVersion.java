@@ -22,6 +22,9 @@ public record ClusterVersion(int number, Map<String, VersionRange> announced) {
     /** The version that adds the replica sets of Valkey. */
     public static final int VALKEY = 3;
 
+    /** The version that stores a platform's network policy as protobuf. */
+    public static final int PROTOBUF_POLICY = 4;
+
     static final ClusterVersion INITIAL = new ClusterVersion(FIRST, Map.of());
 
     /** Copies the map. */

@@ -241,11 +241,14 @@ record AgentCall(
                 new Task(application.name(), "build", supporting("build", script)));
     }
 
-    Optional<Operation.RunRelease> release() {
+    Optional<PlatformOperation.RunRelease> release() {
         return application
                 .deployment()
                 .release()
-                .map(line -> new Operation.RunRelease(machines.getFirst(), task("release", line)));
+                .map(
+                        line ->
+                                new PlatformOperation.RunRelease(
+                                        machines.getFirst(), task("release", line)));
     }
 
     private Task task(String name, String line) {

@@ -40,7 +40,7 @@ public record DataOperations(Platform platform) {
      * Returns the operation that creates the replica set on some nodes, or at the recovery site its
      * copy.
      */
-    public Operation.CreateSet database(List<String> nodes) {
+    public PlatformOperation.CreateSet database(List<String> nodes) {
         Database database = platform.database().orElseThrow();
         Map<String, String> options = new LinkedHashMap<>();
         options.put(Option.PORT.label(), Integer.toString(database.port()));
@@ -48,7 +48,7 @@ public record DataOperations(Platform platform) {
         options.put(Option.PASSWORD_SECRET.label(), database.secret());
         database.dataDirectory()
                 .ifPresent(path -> options.put(Option.DATA_DIRECTORY.label(), path));
-        return new Operation.CreateSet(
+        return new PlatformOperation.CreateSet(
                 new ReplicaSetSpec(
                         Database.SET, database.engine().label(), nodes, nodes.getFirst(), options),
                 platform.isRecoverySite());
@@ -58,7 +58,7 @@ public record DataOperations(Platform platform) {
      * Returns the operations that create the applications' own databases, and the extensions of
      * all.
      */
-    public List<Operation> otherDatabases() {
+    public List<PlatformOperation> otherDatabases() {
         return platform.applications().stream()
                 .flatMap(application -> application.databases().stream())
                 .distinct()
@@ -78,7 +78,7 @@ public record DataOperations(Platform platform) {
                 .toList();
     }
 
-    private Operation otherDatabase(String name) {
+    private PlatformOperation otherDatabase(String name) {
         String owner =
                 platform.applications().stream()
                         .map(Application::databases)
@@ -86,28 +86,28 @@ public record DataOperations(Platform platform) {
                         .map(List::getFirst)
                         .findFirst()
                         .orElse(name);
-        return new Operation.CreateDatabase(
+        return new PlatformOperation.CreateDatabase(
                 name, owner, platform.database().orElseThrow().secret(owner), extensions(name));
     }
 
     /** Returns the operation that creates the platform's own database in a set that may lack it. */
-    public Operation ownDatabase() {
+    public PlatformOperation ownDatabase() {
         return otherDatabase(platform.database().orElseThrow().name());
     }
 
     /** Returns the operation that sets the database's options, and the defaults of the others. */
-    public Optional<Operation> databaseOptions(boolean everSet) {
+    public Optional<PlatformOperation> databaseOptions(boolean everSet) {
         return platform.database()
                 .filter(database -> everSet || !database.options().isEmpty())
                 .map(database -> databaseOptions(database, database.options()));
     }
 
     /** Returns the operation that gives all options of the database their defaults. */
-    public Operation defaultOptions() {
+    public PlatformOperation defaultOptions() {
         return databaseOptions(platform.database().orElseThrow(), Map.of());
     }
 
-    private static Operation databaseOptions(Database database, Map<String, String> given) {
+    private static PlatformOperation databaseOptions(Database database, Map<String, String> given) {
         Map<String, String> options = new LinkedHashMap<>();
         for (Option option : Option.values()) {
             if (option.isChangeable() && option.appliesTo(database.engine())) {
@@ -115,13 +115,13 @@ public record DataOperations(Platform platform) {
                         option.label(), given.getOrDefault(option.label(), option.defaultValue()));
             }
         }
-        return new Operation.ConfigureSet(options);
+        return new PlatformOperation.ConfigureSet(options);
     }
 
     /** Returns the operation that creates the volume, and mounts it on some machines. */
-    public Operation volume(List<String> machines) {
+    public PlatformOperation volume(List<String> machines) {
         SharedFiles files = platform.files().orElseThrow();
-        return new Operation.CreateVolume(
+        return new PlatformOperation.CreateVolume(
                 new VolumeSpec(
                         SharedFiles.VOLUME,
                         files.on(),
@@ -141,28 +141,28 @@ public record DataOperations(Platform platform) {
      *
      * @param source the {@link Desired#sourceDirectory}
      */
-    public List<Operation> backups(String source, Optional<String> certificate) {
+    public List<PlatformOperation> backups(String source, Optional<String> certificate) {
         if (platform.backups().isEmpty()) {
             return List.of();
         }
         Backups backups = platform.backups().get();
         String name = destination(backups.location());
-        List<Operation> operations = new ArrayList<>();
+        List<PlatformOperation> operations = new ArrayList<>();
         operations.add(
-                new Operation.CreateDestination(
+                new PlatformOperation.CreateDestination(
                         new DestinationSpec(
                                 name, backups.location(), backups.credentials().orElse(""))));
         for (JobSpec job : backupJobs(name)) {
             boolean isState = job.name().equals(STATE_JOB);
-            Operation.ScheduleJob schedule =
-                    new Operation.ScheduleJob(
+            PlatformOperation.ScheduleJob schedule =
+                    new PlatformOperation.ScheduleJob(
                             job.name(),
                             job.name().equals(FILES_JOB) ? backups.filesEvery() : backups.every(),
                             backups.keep(),
                             backups.bandwidthKib(),
                             isState ? source : "",
                             isState ? certificate.orElse("") : "");
-            operations.addAll(List.of(new Operation.CreateJob(job, schedule), schedule));
+            operations.addAll(List.of(new PlatformOperation.CreateJob(job, schedule), schedule));
         }
         return operations;
     }
@@ -214,8 +214,8 @@ public record DataOperations(Platform platform) {
      * Returns the operations that make the data and the secrets follow the ticket, other than the
      * recovery site's {@link #database}.
      */
-    public List<Operation> siteData(Collection<String> secrets) {
-        List<Operation> operations = new ArrayList<>();
+    public List<PlatformOperation> siteData(Collection<String> secrets) {
+        List<PlatformOperation> operations = new ArrayList<>();
         if (platform.database().isPresent() && !platform.isRecoverySite()) {
             operations.add(share(Item.Kind.DATABASE, Database.SET, ""));
         }
@@ -225,30 +225,32 @@ public record DataOperations(Platform platform) {
     }
 
     /** Returns the operation that makes the shared files follow the ticket. */
-    public Operation.Share sharedDirectory(SharedFiles files) {
+    public PlatformOperation.Share sharedDirectory(SharedFiles files) {
         String end = String.join(",", platform.applicationMachines()) + ":" + files.mount();
         return share(Item.Kind.DIRECTORY, MIRROR, end);
     }
 
-    private List<Operation> siteDirectory(SharedFiles files) {
-        Operation item = sharedDirectory(files);
-        return files.isVolume() ? List.of(item, new Operation.OrderMirror(MIRROR)) : List.of(item);
+    private List<PlatformOperation> siteDirectory(SharedFiles files) {
+        PlatformOperation item = sharedDirectory(files);
+        return files.isVolume()
+                ? List.of(item, new PlatformOperation.OrderMirror(MIRROR))
+                : List.of(item);
     }
 
-    private static Operation.Share share(Item.Kind kind, String name, String end) {
-        return new Operation.Share(new Item(kind, name), end);
+    private static PlatformOperation.Share share(Item.Kind kind, String name, String end) {
+        return new PlatformOperation.Share(new Item(kind, name), end);
     }
 
     /**
      * Returns the operations that run the instances at the active site only, and set its options.
      */
-    public List<Operation> siteService(List<String> resources) {
-        List<Operation> operations = new ArrayList<>();
+    public List<PlatformOperation> siteService(List<String> resources) {
+        List<PlatformOperation> operations = new ArrayList<>();
         resources.forEach(each -> operations.add(share(Item.Kind.RESOURCE, each, "")));
         Map<String, String> options = new LinkedHashMap<>();
         options.put(SiteOption.ENTRY_ADDRESS.label(), platform.entry().address().toString());
         options.putAll(platform.link().orElseThrow().options());
-        operations.add(new Operation.ConfigureSite(options));
+        operations.add(new PlatformOperation.ConfigureSite(options));
         return operations;
     }
 }

@@ -34,7 +34,7 @@ public record Desired(
         List<Instance> instances,
         List<Background> background,
         List<Build> builds,
-        List<Operation.RunRelease> releases,
+        List<PlatformOperation.RunRelease> releases,
         List<Definition> alerts,
         Map<String, Map<String, String>> files,
         Map<String, Set<Artifact>> artifacts,

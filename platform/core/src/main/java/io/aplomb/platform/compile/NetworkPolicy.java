@@ -24,8 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The replicated settings from which each machine derives its firewall and its tunnel. They are
- * stored and sent as JSON. Immutable.
+ * The replicated settings from which each machine derives its firewall and its tunnel. Immutable.
  *
  * @param machines the addresses of this site's machines
  * @param trusted the other addresses and networks that may reach all internal ports

@@ -4,7 +4,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Database;
 import io.aplomb.sites.model.Item;
 import java.util.HashSet;
@@ -83,7 +83,7 @@ record AbsenceSteps(Draft draft) {
                     it.previous()
                             .filter(known -> known.encryption() == it.policy().encryption())
                             .isEmpty();
-            case Step.Perform it -> needs(it.operation(), Database.SET, machine);
+            case Step.Perform it -> needs(it.operation(), machine);
             case Step.Forget it -> !it.operation().isReversible() && isNode(machine);
             case Step.AwaitDatabase _ -> isMember(Database.SET, machine);
             case Step.Link _,
@@ -107,31 +107,32 @@ record AbsenceSteps(Draft draft) {
         };
     }
 
-    private boolean needs(Operation operation, String set, String machine) {
+    private boolean needs(PlatformOperation operation, String machine) {
         return switch (operation) {
-            case Operation.InValkey it -> needs(it.operation(), it.set(), machine);
-            case Operation.CreateSet it -> it.spec().nodes().contains(machine);
-            case Operation.AddReplica it -> it.node().equals(machine) || isMember(set, machine);
-            case Operation.RemoveReplica _, Operation.SetParameters _ -> isMember(set, machine);
-            case Operation.OwnDirectory it -> it.machine().equals(machine);
-            case Operation.CreateFile it -> it.machine().equals(machine);
-            case Operation.RunRelease it -> it.machine().equals(machine);
-            case Operation.CreateDestination _ -> isNode(machine);
-            case Operation.Share it ->
-                    it.item().kind() == Item.Kind.DATABASE && isMember(set, machine);
-            case Operation.CreateVolume _,
-                    Operation.ChangeFileServer _,
-                    Operation.RemoveMachines _,
-                    Operation.RotateKeys _,
-                    Operation.Restore _,
-                    Operation.EndRebuild _ ->
+            case PlatformOperation.CreateSet it -> it.spec().nodes().contains(machine);
+            case PlatformOperation.AddReplica it ->
+                    it.node().equals(machine) || isMember(it.set(), machine);
+            case PlatformOperation.RemoveReplica it -> isMember(it.set(), machine);
+            case PlatformOperation.SetParameters it -> isMember(it.set(), machine);
+            case PlatformOperation.OwnDirectory it -> it.machine().equals(machine);
+            case PlatformOperation.CreateFile it -> it.machine().equals(machine);
+            case PlatformOperation.RunRelease it -> it.machine().equals(machine);
+            case PlatformOperation.CreateDestination _ -> isNode(machine);
+            case PlatformOperation.Share it ->
+                    it.item().kind() == Item.Kind.DATABASE && isMember(Database.SET, machine);
+            case PlatformOperation.CreateVolume _,
+                    PlatformOperation.ChangeFileServer _,
+                    PlatformOperation.RemoveMachines _,
+                    PlatformOperation.RotateKeys _,
+                    PlatformOperation.Restore _,
+                    PlatformOperation.EndRebuild _ ->
                     true;
-            case Operation.CreateDatabase _,
-                    Operation.ConfigureSet _,
-                    Operation.CreateJob _,
-                    Operation.ScheduleJob _,
-                    Operation.OrderMirror _,
-                    Operation.ConfigureSite _ ->
+            case PlatformOperation.CreateDatabase _,
+                    PlatformOperation.ConfigureSet _,
+                    PlatformOperation.CreateJob _,
+                    PlatformOperation.ScheduleJob _,
+                    PlatformOperation.OrderMirror _,
+                    PlatformOperation.ConfigureSite _ ->
                     false;
         };
     }

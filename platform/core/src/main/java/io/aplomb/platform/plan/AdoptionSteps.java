@@ -3,7 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.platform.compile.DataOperations;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
@@ -20,7 +20,7 @@ record AdoptionSteps(Draft draft) {
     /** Returns whether the database has accounts that {@code apply} has not created. */
     boolean findsDatabase() {
         return draft.rebuild.isEmpty()
-                && draft.observed.entry(Operation.CreateSet.KEY).isEmpty()
+                && draft.observed.entry(PlatformOperation.CreateSet.KEY).isEmpty()
                 && (draft.observed.database().isPresent() || firstServerData().isPresent());
     }
 
@@ -43,12 +43,12 @@ record AdoptionSteps(Draft draft) {
                 .ifPresent(
                         each ->
                                 confirm(
-                                        Operation.CreateSet.KEY,
+                                        PlatformOperation.CreateSet.KEY,
                                         "the server of %s is restarted, and becomes the primary; its data stays"
                                                 .formatted(each)));
     }
 
-    void set(Operation.CreateSet wanted, DatabaseStatus known) {
+    void set(PlatformOperation.CreateSet wanted, DatabaseStatus known) {
         Database database = draft.desired.platform().database().orElseThrow();
         if (!known.engine().equals(wanted.spec().engine())
                 || !known.ports().contains(database.port())) {
@@ -68,7 +68,7 @@ record AdoptionSteps(Draft draft) {
         draft.changes.add(new Step.Adopt(wanted));
     }
 
-    void volume(Operation wanted, VolumeStatus known) {
+    void volume(PlatformOperation wanted, VolumeStatus known) {
         Platform platform = draft.desired.platform();
         SharedFiles files = platform.files().orElseThrow();
         List<String> servers =

@@ -1,7 +1,6 @@
 package io.aplomb.platform.plan;
 
-import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.model.Database;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
@@ -26,45 +25,47 @@ public final class CommandLines {
             case Step.Change it -> it.change().commands();
             case Step.Link it -> List.of(arguments("site link " + it.address()));
             case Step.Unlink it -> it.peer().isPresent() ? line("site unlink") : List.of();
-            case Step.Perform it -> of(it.operation(), Database.SET);
+            case Step.Perform it -> of(it.operation());
             case Step.Forget it -> List.of(arguments(removal(it.operation())));
             default -> List.of();
         };
     }
 
-    private static List<List<String>> of(Operation operation, String set) {
+    private static List<List<String>> of(PlatformOperation operation) {
         return switch (operation) {
-            case Operation.InValkey it -> of(it.operation(), it.set());
-            case Operation.CreateSet it ->
+            case PlatformOperation.CreateSet it ->
                     line(
                             it.copy()
                                     ? "site add database %s --machines %s%s"
                                             .formatted(
-                                                    set,
+                                                    it.set(),
                                                     String.join(",", it.spec().nodes()),
                                                     options(it.item().options()))
                                     : "db create %s --machines %s %s"
                                             .formatted(
-                                                    set,
+                                                    it.set(),
                                                     String.join(",", it.spec().nodes()),
                                                     settings(it)));
-            case Operation.AddReplica it -> line("db add %s %s".formatted(set, it.node()));
-            case Operation.RemoveReplica _,
-                    Operation.SetParameters _,
-                    Operation.ChangeFileServer _ ->
+            case PlatformOperation.AddReplica it ->
+                    line("db add %s %s".formatted(it.set(), it.node()));
+            case PlatformOperation.RemoveReplica _,
+                    PlatformOperation.SetParameters _,
+                    PlatformOperation.ChangeFileServer _ ->
                     List.of();
-            case Operation.RemoveMachines it ->
+            case PlatformOperation.RemoveMachines it ->
                     it.names().stream()
                             .flatMap(each -> new ClusterChange.RemoveNode(each).commands().stream())
                             .toList();
-            case Operation.RotateKeys _ -> new ClusterChange.RotateKeys().commands();
-            case Operation.CreateDatabase it when !it.owner().equals(it.name()) -> List.of();
-            case Operation.CreateDatabase it ->
+            case PlatformOperation.RotateKeys _ -> new ClusterChange.RotateKeys().commands();
+            case PlatformOperation.CreateDatabase it when !it.owner().equals(it.name()) ->
+                    List.of();
+            case PlatformOperation.CreateDatabase it ->
                     line(
                             "db add-database %s %s --password-secret %s"
-                                    .formatted(set, it.name(), it.secret()));
-            case Operation.ConfigureSet it -> assignments("db set " + set, it.options());
-            case Operation.CreateVolume it ->
+                                    .formatted(it.set(), it.name(), it.secret()));
+            case PlatformOperation.ConfigureSet it ->
+                    assignments("db set " + it.set(), it.options());
+            case PlatformOperation.CreateVolume it ->
                     line(
                             "volume create %s %s --on %s%s"
                                     .formatted(
@@ -72,14 +73,14 @@ public final class CommandLines {
                                             settings(it),
                                             String.join(",", it.mount().nodes()),
                                             it.spec().rootDisk() ? " --confirm root-disk" : ""));
-            case Operation.OwnDirectory _,
-                    Operation.CreateFile _,
-                    Operation.RunRelease _,
-                    Operation.Restore _,
-                    Operation.EndRebuild _ ->
+            case PlatformOperation.OwnDirectory _,
+                    PlatformOperation.CreateFile _,
+                    PlatformOperation.RunRelease _,
+                    PlatformOperation.Restore _,
+                    PlatformOperation.EndRebuild _ ->
                     List.of();
-            case Operation.CreateDestination it -> line(settings(it));
-            case Operation.CreateJob it ->
+            case PlatformOperation.CreateDestination it -> line(settings(it));
+            case PlatformOperation.CreateJob it ->
                     line(
                             "backup create %s %s --to %s%s"
                                     .formatted(
@@ -87,16 +88,17 @@ public final class CommandLines {
                                             it.spec().source(),
                                             it.spec().destination(),
                                             options(it.scheduled().options())));
-            case Operation.ScheduleJob it -> assignments("backup set " + it.job(), it.options());
-            case Operation.Share it ->
+            case PlatformOperation.ScheduleJob it ->
+                    assignments("backup set " + it.job(), it.options());
+            case PlatformOperation.Share it ->
                     it.item().kind() == Item.Kind.RESOURCE
                             ? List.of(
                                     arguments("site add " + it.item().label()),
                                     arguments("resource enable " + it.item().name()))
                             : line("site add %s %s".formatted(it.item().label(), it.end()));
-            case Operation.OrderMirror it ->
+            case PlatformOperation.OrderMirror it ->
                     new ClusterChange.OrderAfterFiles(it.mirror()).commands();
-            case Operation.ConfigureSite it -> assignments("site set", it.options());
+            case PlatformOperation.ConfigureSite it -> assignments("site set", it.options());
         };
     }
 
@@ -104,18 +106,17 @@ public final class CommandLines {
      * Returns the settings of an operation that cannot be changed once it is done, or an empty text
      * if all can.
      */
-    static String settings(Operation operation) {
+    static String settings(PlatformOperation operation) {
         return switch (operation) {
-            case Operation.InValkey it -> settings(it.operation());
-            case Operation.CreateSet it ->
+            case PlatformOperation.CreateSet it ->
                     "--engine " + it.spec().engine() + options(it.spec().options());
-            case Operation.CreateVolume it ->
+            case PlatformOperation.CreateVolume it ->
                     "--machines %s --disk %s --mount %s"
                             .formatted(
                                     String.join(",", it.spec().nodes()),
                                     it.spec().disk(),
                                     it.mount().directory());
-            case Operation.CreateDestination(
+            case PlatformOperation.CreateDestination(
                             DestinationSpec(String name, Destination.Access access)) ->
                     "backup add-destination %s %s%s"
                             .formatted(
@@ -129,13 +130,12 @@ public final class CommandLines {
     }
 
     /** Returns the command that ends what an operation has set up. */
-    static String removal(Operation operation) {
+    static String removal(PlatformOperation operation) {
         return switch (operation) {
-            case Operation.InValkey it -> removal(it.operation());
-            case Operation.CreateSet it -> "resource delete " + it.spec().name();
-            case Operation.CreateVolume it -> "volume remove " + it.spec().name();
-            case Operation.CreateJob it -> "backup remove " + it.spec().name();
-            case Operation.Share it -> "site remove " + it.item().label();
+            case PlatformOperation.CreateSet it -> "resource delete " + it.spec().name();
+            case PlatformOperation.CreateVolume it -> "volume remove " + it.spec().name();
+            case PlatformOperation.CreateJob it -> "backup remove " + it.spec().name();
+            case PlatformOperation.Share it -> "site remove " + it.item().label();
             default -> throw new IllegalArgumentException(operation + " cannot be undone");
         };
     }

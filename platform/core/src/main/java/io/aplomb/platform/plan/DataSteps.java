@@ -6,7 +6,7 @@ import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * The part of a plan for the database and the shared files. It deletes no data. Not thread-safe.
  */
 record DataSteps(Draft draft) {
-    /** The journal's key for the owner of the shared directory. */
-    private static final String OWNER = "files-owner";
+    private static final String OWNER = PlatformOperation.OwnDirectory.SHARED_KEY;
 
     private Platform platform() {
         return draft.desired.platform();
@@ -33,9 +32,10 @@ record DataSteps(Draft draft) {
         platform().database().ifPresent(this::database);
         if (Health.isActive(draft.observed.snapshot())) {
             operations
-                    .databaseOptions(draft.observed.entry(Operation.ConfigureSet.KEY).isPresent())
-                    .ifPresent(this::performInSet);
-            operations.otherDatabases().forEach(this::performInSet);
+                    .databaseOptions(
+                            draft.observed.entry(PlatformOperation.ConfigureSet.KEY).isPresent())
+                    .ifPresent(draft::perform);
+            operations.otherDatabases().forEach(draft::perform);
         }
         draft.observed
                 .database()
@@ -105,7 +105,7 @@ record DataSteps(Draft draft) {
 
     private Optional<String> formerOwner(String key) {
         return draft.observed.entry(key).map(Journal.Entry::operation).orElse(null)
-                        instanceof Operation.OwnDirectory it
+                        instanceof PlatformOperation.OwnDirectory it
                 ? Optional.of(it.owner())
                 : Optional.empty();
     }
@@ -116,15 +116,16 @@ record DataSteps(Draft draft) {
      * place.
      */
     private void checkCopy(SharedFiles files) {
-        Operation.Share wanted = new DataOperations(platform()).sharedDirectory(files);
+        PlatformOperation.Share wanted = new DataOperations(platform()).sharedDirectory(files);
         Optional<Journal.Entry> entry =
                 draft.observed.entry(wanted.key()).filter(Journal.Entry::done);
-        if (!(entry.map(Journal.Entry::operation).orElse(null) instanceof Operation.Share known)) {
+        if (!(entry.map(Journal.Entry::operation).orElse(null)
+                instanceof PlatformOperation.Share known)) {
             return;
         }
         boolean wasVolume =
                 draft.observed.hasVolume()
-                        || draft.observed.entry(Operation.OrderMirror.KEY).isPresent();
+                        || draft.observed.entry(PlatformOperation.OrderMirror.KEY).isPresent();
         if (files.isVolume() != wasVolume || (!wasVolume && !known.end().equals(wanted.end()))) {
             draft.obstacles.add(
                     "this site's copy of the files is in %s, and cannot move; remove the recovery site, and add it again"
@@ -157,7 +158,7 @@ record DataSteps(Draft draft) {
                             .formatted(owner, files.mount(), former));
         }
         draft.perform(
-                new Operation.OwnDirectory(
+                new PlatformOperation.OwnDirectory(
                         OWNER,
                         platform().applicationMachines().getFirst(),
                         files.mount(),
@@ -165,7 +166,7 @@ record DataSteps(Draft draft) {
         if (active && files.owner().isEmpty()) {
             for (Application each : platform().applications()) {
                 draft.perform(
-                        new Operation.OwnDirectory(
+                        new PlatformOperation.OwnDirectory(
                                 OWNER + ":" + each.name(),
                                 each.on().getFirst(),
                                 files.directory(each),
@@ -175,28 +176,13 @@ record DataSteps(Draft draft) {
     }
 
     /**
-     * Plans an operation in the replica set, unless this set has already had it. For a new replica
-     * set, the journal has at most the entries of an earlier one.
-     */
-    private void performInSet(Operation operation) {
-        if (!draft.perform(operation) && draft.observed.database().isEmpty()) {
-            draft.changes.add(new Step.Perform(operation));
-        }
-    }
-
-    /**
      * Plans the creation of a first file in the shared files. The first backup would fail on a new
      * volume, because restic stores no empty directory.
      */
     private void firstFile(SharedFiles files) {
         draft.perform(
-                new Operation.CreateFile(
+                new PlatformOperation.CreateFile(
                         platform().applicationMachines().getFirst(), files.firstFile()));
-    }
-
-    /** Returns whether it has added the step. What has been deleted by hand is created again. */
-    private boolean create(Operation operation, boolean exists) {
-        return exists ? draft.perform(operation) : draft.changes.add(new Step.Perform(operation));
     }
 
     /**
@@ -206,28 +192,22 @@ record DataSteps(Draft draft) {
     private void database(Database database) {
         Optional<DatabaseStatus> known = draft.observed.database();
         List<String> nodes = known.map(DataSteps::nodes).orElse(database.on());
-        Operation.CreateSet set = new DataOperations(platform()).database(nodes);
+        PlatformOperation.CreateSet set = new DataOperations(platform()).database(nodes);
         new RebuildSteps(draft).database(set.spec());
         boolean changed = false;
         if (known.isPresent() && new AdoptionSteps(draft).findsDatabase()) {
             new AdoptionSteps(draft).set(set, known.get());
         } else {
             new AdoptionSteps(draft).server();
-            changed = create(set, known.isPresent());
+            changed = draft.create(set, known.isPresent());
         }
         if (known.isPresent()) {
-            changed |=
-                    members(
-                            database,
-                            nodes.stream().filter(each -> !draft.lost.contains(each)).toList());
+            changed |= members(database, nodes);
         }
         if (changed) {
             draft.changes.add(new Step.AwaitDatabase());
         }
-        if (!database.settings().isEmpty()
-                || draft.observed.entry(Operation.SetParameters.KEY).isPresent()) {
-            performInSet(new Operation.SetParameters(database.settings()));
-        }
+        new SetSteps(draft, Database.SET).parameters(database.settings());
     }
 
     static List<String> nodes(DatabaseStatus set) {
@@ -235,56 +215,31 @@ record DataSteps(Draft draft) {
     }
 
     private boolean members(Database database, List<String> members) {
-        List<Operation.AddReplica> added =
-                database.on().stream()
-                        .map(Operation.AddReplica::new)
-                        .filter(
-                                each ->
-                                        !members.contains(each.node())
-                                                || draft.observed
-                                                        .entry(each.key())
-                                                        .filter(entry -> !entry.done())
-                                                        .isPresent())
-                        .toList();
-        added.forEach(each -> draft.changes.add(new Step.Perform(each)));
+        List<PlatformOperation> changes =
+                new SetSteps(draft, Database.SET).members(database.on(), members);
         List<String> removed =
-                Stream.concat(members.stream(), interruptedRemovals())
-                        .distinct()
-                        .filter(each -> !database.on().contains(each) && !draft.lost.contains(each))
+                changes.stream()
+                        .filter(PlatformOperation.RemoveReplica.class::isInstance)
+                        .map(removal -> ((PlatformOperation.RemoveReplica) removal).node())
                         .toList();
         if (database.on().size() == 1 && !removed.isEmpty() && !platform().isRecoverySite()) {
             draft.obstacles.add(
                     "the database would keep no second copy while %s leaves; rebuild the platform from its backups"
                             .formatted(String.join(", ", removed)));
         }
-        removed.forEach(
-                each -> draft.changes.add(new Step.Perform(new Operation.RemoveReplica(each))));
-        return !added.isEmpty()
-                || !removed.isEmpty()
-                || members.stream().anyMatch(draft.replaced::contains);
-    }
-
-    private Stream<String> interruptedRemovals() {
-        return draft.observed.journal().entries().values().stream()
-                .filter(each -> !each.done())
-                .map(Journal.Entry::operation)
-                .flatMap(
-                        each ->
-                                each instanceof Operation.RemoveReplica(String node)
-                                        ? Stream.of(node)
-                                        : Stream.empty());
+        return !changes.isEmpty() || members.stream().anyMatch(draft.replaced::contains);
     }
 
     /** Mounts that an interrupted run has created are awaited where they are, and then changed. */
     private void volume() {
         List<String> machines =
                 mounts().isPresent() ? mountedOn() : platform().applicationMachines();
-        Operation volume = new DataOperations(platform()).volume(machines);
+        PlatformOperation volume = new DataOperations(platform()).volume(machines);
         Optional<VolumeStatus> existing = Health.volume(draft.observed.snapshot());
         if (existing.isPresent() && draft.observed.entry(volume.key()).isEmpty()) {
             new AdoptionSteps(draft).volume(volume, existing.get());
         } else {
-            create(volume, existing.isPresent());
+            draft.create(volume, existing.isPresent());
         }
         new RebuildSteps(draft).files();
         if (draft.observed.hasVolume()) {
@@ -332,7 +287,7 @@ record DataSteps(Draft draft) {
         if (platform().database().isEmpty() && observed.database().isPresent()) {
             List<String> nodes = nodes(observed.database().get());
             end(
-                    Operation.CreateSet.KEY,
+                    PlatformOperation.CreateSet.KEY,
                     new Plan.Confirmation(
                             "db:" + Database.SET,
                             "the database on %s stops; its data stays on the disks"
@@ -340,7 +295,7 @@ record DataSteps(Draft draft) {
         }
         if (platform().files().isEmpty() && observed.hasVolume()) {
             end(
-                    Operation.CreateVolume.KEY,
+                    PlatformOperation.CreateVolume.KEY,
                     new Plan.Confirmation(
                             "volume:" + SharedFiles.VOLUME,
                             "the shared files are unmounted; they stay in the volume"));

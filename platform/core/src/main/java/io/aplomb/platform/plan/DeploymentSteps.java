@@ -3,7 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Definition;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.sites.model.Item;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,13 +22,13 @@ record DeploymentSteps(Draft draft) {
                     .forEach(machine -> draft.changes.add(new Step.RunBuild(machine, build)));
         }
         if (Health.isActive(draft.observed.snapshot())) {
-            for (Operation.RunRelease release : draft.desired.releases()) {
+            for (PlatformOperation.RunRelease release : draft.desired.releases()) {
                 String machine =
                         draft.machinesOf(release.task().application()).stream()
                                 .filter(name -> !draft.isOffline(name))
                                 .findFirst()
                                 .orElse(release.machine());
-                draft.perform(new Operation.RunRelease(machine, release.task()));
+                draft.perform(new PlatformOperation.RunRelease(machine, release.task()));
             }
         }
     }
@@ -68,7 +68,8 @@ record DeploymentSteps(Draft draft) {
     }
 
     private void remove(Background former) {
-        draft.forget(new Operation.Share(new Item(Item.Kind.RESOURCE, former.id()), "").key());
+        draft.forget(
+                new PlatformOperation.Share(new Item(Item.Kind.RESOURCE, former.id()), "").key());
         draft.changes.add(new Step.Delete(former.id(), former.definition()));
     }
 }

@@ -4,7 +4,7 @@ import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,8 +17,11 @@ import java.util.Set;
 final class Draft {
     final Desired desired;
 
-    /** The cluster as it is once the lost machines have been removed. */
-    final Observed observed;
+    /**
+     * The cluster as it is once the lost machines have been removed. Its journal lacks the entries
+     * that the creations so far make void.
+     */
+    Observed observed;
 
     final List<Step> changes = new ArrayList<>();
     final List<Plan.Confirmation> confirmations = new ArrayList<>();
@@ -84,11 +87,11 @@ final class Draft {
     }
 
     /** Adds the steps of an operation unless it is done, and returns whether it has added any. */
-    boolean perform(Operation operation) {
+    boolean perform(PlatformOperation operation) {
         wantedKeys.add(operation.key());
         Optional<Journal.Entry> entry = observed.entry(operation.key());
         if (entry.isPresent()) {
-            Operation earlier = entry.get().operation();
+            PlatformOperation earlier = entry.get().operation();
             boolean done = entry.get().done();
             if (done && operation.repeats(earlier)) {
                 return false;
@@ -103,8 +106,8 @@ final class Draft {
                 return false;
             }
             // A node of release 1.0.0-rc1 drops the owner from the journal, but keeps its secret.
-            if (operation instanceof Operation.CreateDatabase next
-                    && earlier instanceof Operation.CreateDatabase last
+            if (operation instanceof PlatformOperation.CreateDatabase next
+                    && earlier instanceof PlatformOperation.CreateDatabase last
                     && done
                     && !next.owner().equals(last.owner())
                     && !next.secret().equals(last.secret())) {
@@ -113,8 +116,8 @@ final class Draft {
                                 .formatted(next.name(), last.owner(), next.owner()));
                 return false;
             }
-            if (operation instanceof Operation.ScheduleJob next
-                    && earlier instanceof Operation.ScheduleJob last
+            if (operation instanceof PlatformOperation.ScheduleJob next
+                    && earlier instanceof PlatformOperation.ScheduleJob last
                     && done
                     && next.keep() < last.keep()) {
                 confirm(
@@ -126,7 +129,25 @@ final class Draft {
                 forget(entry.get());
             }
         }
+        repeat(operation);
+        return true;
+    }
+
+    /** Adds the step of an operation, whatever the journal says about it. */
+    void repeat(PlatformOperation operation) {
         changes.add(new Step.Perform(operation));
+        observed = observed.with(observed.journal().withoutDependents(operation));
+    }
+
+    /**
+     * Plans a creation, and returns whether it has added the step. What has been deleted by hand is
+     * created again.
+     */
+    boolean create(PlatformOperation creation, boolean exists) {
+        if (exists) {
+            return perform(creation);
+        }
+        repeat(creation);
         return true;
     }
 
@@ -144,8 +165,8 @@ final class Draft {
     }
 
     private void forget(Journal.Entry entry) {
-        Operation operation = entry.operation();
-        if (operation instanceof Operation.CreateJob && entry.done()) {
+        PlatformOperation operation = entry.operation();
+        if (operation instanceof PlatformOperation.CreateJob && entry.done()) {
             confirm(
                     "backups",
                     "backup jobs are removed, and this cluster can no longer restore their backups; they stay in the repository");
@@ -160,13 +181,13 @@ final class Draft {
     }
 
     /** Returns a job with its latest schedule, and any other operation as it is. */
-    private Operation current(Operation operation) {
-        return operation instanceof Operation.CreateJob job
+    private PlatformOperation current(PlatformOperation operation) {
+        return operation instanceof PlatformOperation.CreateJob job
                         && observed.entry(job.schedule().key())
                                         .map(Journal.Entry::operation)
                                         .orElse(null)
-                                instanceof Operation.ScheduleJob latest
-                ? new Operation.CreateJob(job.spec(), latest)
+                                instanceof PlatformOperation.ScheduleJob latest
+                ? new PlatformOperation.CreateJob(job.spec(), latest)
                 : operation;
     }
 

@@ -3,7 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import io.aplomb.api.platform.VolumeStatus.CopyState;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.storage.volume.ServerChange;
 import java.util.ArrayList;
@@ -65,7 +65,9 @@ record FileServerSteps(Draft draft, SharedFiles files) {
                                 !each.former().equals(each.node())
                                         && working.contains(each.former())));
         changes.forEach(
-                each -> draft.changes.add(new Step.Perform(new Operation.ChangeFileServer(each))));
+                each ->
+                        draft.changes.add(
+                                new Step.Perform(new PlatformOperation.ChangeFileServer(each))));
         bricks.stream()
                 .filter(each -> each.state() == CopyState.NO_DISK && wanted.contains(each.node()))
                 .map(BrickStatus::node)
@@ -103,9 +105,13 @@ record FileServerSteps(Draft draft, SharedFiles files) {
     /** Returns the former server of a change to a node that has begun and not ended. */
     private Optional<String> interrupted(String node) {
         return draft.observed
-                .entry(new Operation.ChangeFileServer(change(node, node)).key())
+                .entry(new PlatformOperation.ChangeFileServer(change(node, node)).key())
                 .filter(each -> !each.done())
-                .map(each -> ((Operation.ChangeFileServer) each.operation()).change().former());
+                .map(
+                        each ->
+                                ((PlatformOperation.ChangeFileServer) each.operation())
+                                        .change()
+                                        .former());
     }
 
     private ServerChange change(String former, String node) {

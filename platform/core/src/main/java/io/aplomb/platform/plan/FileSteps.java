@@ -3,7 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.compile.MaintenancePages;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.ValkeyRoutes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class FileSteps {
         for (String machine : desired.platform().entry().balancers()) {
             if (!desired.accessRing(machine).isEmpty()) {
                 draft.perform(
-                        new Operation.OwnDirectory(
+                        new PlatformOperation.OwnDirectory(
                                 "access-log:" + machine,
                                 machine,
                                 LogFiles.ACCESS_DIRECTORY,
@@ -104,7 +104,7 @@ final class FileSteps {
                                 machines.forEach(
                                         each ->
                                                 draft.perform(
-                                                        new Operation.OwnDirectory(
+                                                        new PlatformOperation.OwnDirectory(
                                                                 "acme-directory:" + each,
                                                                 each,
                                                                 path,

@@ -1,7 +1,8 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.databases.model.Option;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.model.Database;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -10,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The record of what {@code aplomb apply} has begun and done. Immutable.
  *
- * @param entries the last operation with each {@linkplain Operation#key key}
+ * @param entries the last operation with each {@linkplain PlatformOperation#key key}
  * @param pendingInstances the instances that are being started or replaced, and may be out of
  *     service
  */
@@ -27,7 +29,7 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
      *
      * @param done false while it, or its removal, has begun and is not known to have ended
      */
-    public record Entry(Operation operation, boolean done) {}
+    public record Entry(PlatformOperation operation, boolean done) {}
 
     /** Sorts and copies the collections. */
     public Journal {
@@ -41,7 +43,7 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
     }
 
     /** Returns a copy with an entry for an operation. */
-    public Journal with(Operation operation, boolean done) {
+    public Journal with(PlatformOperation operation, boolean done) {
         Map<String, Entry> all = new HashMap<>(entries);
         all.put(operation.key(), new Entry(operation, done));
         return new Journal(all, pendingInstances);
@@ -49,33 +51,36 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
 
     /** Returns a copy without the entry with a key. */
     public Journal without(String key) {
+        return withoutAll(operation -> operation.key().equals(key));
+    }
+
+    /** Returns a copy without the entries that depend on what an operation creates. */
+    public Journal withoutDependents(PlatformOperation creation) {
+        return withoutAll(operation -> operation.dependsOn(creation));
+    }
+
+    private Journal withoutAll(Predicate<PlatformOperation> ended) {
         Map<String, Entry> all = new HashMap<>(entries);
-        all.remove(key);
+        all.values().removeIf(entry -> ended.test(entry.operation()));
         return new Journal(all, pendingInstances);
     }
 
     /** Returns a copy without the entries for the own directories of some machines. */
     public Journal withoutMachines(List<String> names) {
-        Map<String, Entry> all = new HashMap<>(entries);
-        all.values()
-                .removeIf(
-                        each ->
-                                each.operation() instanceof Operation.OwnDirectory it
-                                        && names.contains(it.machine())
-                                        && it.key().endsWith(":" + it.machine()));
-        return new Journal(all, pendingInstances);
+        return withoutAll(
+                operation ->
+                        operation instanceof PlatformOperation.OwnDirectory it
+                                && names.contains(it.machine())
+                                && it.key().endsWith(":" + it.machine()));
     }
 
     /** Returns a copy without the entries that concern the other site. */
     public Journal withoutSite() {
-        Map<String, Entry> all = new HashMap<>(entries);
-        all.values()
-                .removeIf(
-                        each ->
-                                each.operation() instanceof Operation.Share
-                                        || each.operation() instanceof Operation.OrderMirror
-                                        || each.operation() instanceof Operation.ConfigureSite);
-        return new Journal(all, pendingInstances);
+        return withoutAll(
+                operation ->
+                        operation instanceof PlatformOperation.Share
+                                || operation instanceof PlatformOperation.OrderMirror
+                                || operation instanceof PlatformOperation.ConfigureSite);
     }
 
     /** Returns a copy with one more pending instance. */
@@ -92,24 +97,25 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
         return new Journal(entries, all);
     }
 
-    /** Returns the name of the secret with the password of one of the platform's Valkey sets. */
-    public Optional<String> valkeySecret(String set) {
-        for (Entry entry : entries.values()) {
-            if (entry.operation()
-                            instanceof Operation.InValkey(String name, Operation.CreateSet creation)
-                    && name.equals(set)) {
-                return Optional.ofNullable(
-                        creation.spec().options().get(Option.PASSWORD_SECRET.label()));
-            }
-        }
-        return Optional.empty();
+    /** Returns the creations of the replica sets. */
+    List<PlatformOperation.CreateSet> sets() {
+        return entries.values().stream()
+                .map(Entry::operation)
+                .filter(PlatformOperation.CreateSet.class::isInstance)
+                .map(PlatformOperation.CreateSet.class::cast)
+                .toList();
+    }
+
+    /** Returns the name of the secret with the password of a replica set. */
+    public Optional<String> secret(String set) {
+        return sets().stream()
+                .filter(creation -> creation.set().equals(set))
+                .findFirst()
+                .map(creation -> creation.spec().options().get(Option.PASSWORD_SECRET.label()));
     }
 
     /** Returns the name of the secret with the password of the platform's own database. */
     public Optional<String> databaseSecret() {
-        return find(Operation.CreateSet.KEY)
-                .map(Entry::operation)
-                .map(Operation.CreateSet.class::cast)
-                .map(set -> set.spec().options().get(Option.PASSWORD_SECRET.label()));
+        return secret(Database.SET);
     }
 }

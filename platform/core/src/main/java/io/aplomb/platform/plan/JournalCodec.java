@@ -3,8 +3,9 @@ package io.aplomb.platform.plan;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.api.admin.ReplicaSetSpec;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.plan.proto.JournalProto;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
@@ -52,70 +53,77 @@ public final class JournalCodec {
     static Journal read(JournalProto.Journal stored) {
         Journal journal = new Journal(Map.of(), Set.copyOf(stored.getPendingInstancesList()));
         for (JournalProto.Entry each : stored.getEntriesList()) {
-            Operation operation = read(each);
+            PlatformOperation operation = read(each);
             journal = operation == null ? journal : journal.with(operation, each.getDone());
         }
         return journal;
     }
 
-    static JournalProto.Entry.Builder write(Operation operation) {
+    static JournalProto.Entry.Builder write(PlatformOperation operation) {
+        JournalProto.Entry.Builder entry = withoutSet(operation);
+        return operation instanceof PlatformOperation.InSet it && !it.isInDatabase()
+                ? JournalProto.Entry.newBuilder()
+                        .setInSet(JournalProto.InSet.newBuilder().setSet(it.set()).setEntry(entry))
+                : entry;
+    }
+
+    private static JournalProto.Entry.Builder withoutSet(PlatformOperation operation) {
         JournalProto.Entry.Builder out = JournalProto.Entry.newBuilder();
         return switch (operation) {
-            case Operation.CreateSet it -> out.setCreateSet(write(it.spec()).setCopy(it.copy()));
-            case Operation.InValkey it ->
-                    out.setInValkey(
-                            JournalProto.InValkey.newBuilder()
-                                    .setSet(it.set())
-                                    .setEntry(write(it.operation())));
-            case Operation.AddReplica it -> out.setAddReplica(it.node());
-            case Operation.RemoveReplica it -> out.setRemoveReplica(it.node());
-            case Operation.SetParameters it -> out.setSetParameters(write(it.parameters()));
-            case Operation.ChangeFileServer it -> out.setChangeFileServer(write(it.change()));
-            case Operation.RotateKeys _ -> out.setRotateKeys(true);
-            case Operation.RemoveMachines it ->
+            case PlatformOperation.CreateSet it ->
+                    out.setCreateSet(write(it.spec()).setCopy(it.copy()));
+            case PlatformOperation.AddReplica it -> out.setAddReplica(it.node());
+            case PlatformOperation.RemoveReplica it -> out.setRemoveReplica(it.node());
+            case PlatformOperation.SetParameters it -> out.setSetParameters(write(it.parameters()));
+            case PlatformOperation.ChangeFileServer it ->
+                    out.setChangeFileServer(write(it.change()));
+            case PlatformOperation.RotateKeys _ -> out.setRotateKeys(true);
+            case PlatformOperation.RemoveMachines it ->
                     out.setRemoveMachines(
                             JournalProto.Machines.newBuilder().addAllNames(it.names()));
-            case Operation.CreateDatabase it ->
+            case PlatformOperation.CreateDatabase it ->
                     out.setCreateDatabase(
                             JournalProto.CreateDatabase.newBuilder()
                                     .setName(it.name())
                                     .setSecret(it.secret())
                                     .setOwner(it.owner().equals(it.name()) ? "" : it.owner())
                                     .addAllExtensions(it.extensions()));
-            case Operation.ConfigureSet it -> out.setConfigureSet(write(it.options()));
-            case Operation.CreateVolume it -> out.setCreateVolume(write(it.spec(), it.mount()));
-            case Operation.OwnDirectory it ->
+            case PlatformOperation.ConfigureSet it -> out.setConfigureSet(write(it.options()));
+            case PlatformOperation.CreateVolume it ->
+                    out.setCreateVolume(write(it.spec(), it.mount()));
+            case PlatformOperation.OwnDirectory it ->
                     out.setOwnDirectory(
                             JournalProto.OwnDirectory.newBuilder()
                                     .setKey(it.key())
                                     .setMachine(it.machine())
                                     .setPath(it.path())
                                     .addAllOwners(it.owners()));
-            case Operation.CreateFile it ->
+            case PlatformOperation.CreateFile it ->
                     out.setCreateFile(
                             JournalProto.CreateFile.newBuilder()
                                     .setMachine(it.machine())
                                     .setPath(it.path()));
-            case Operation.CreateDestination it -> out.setCreateDestination(write(it.spec()));
-            case Operation.CreateJob it ->
+            case PlatformOperation.CreateDestination it ->
+                    out.setCreateDestination(write(it.spec()));
+            case PlatformOperation.CreateJob it ->
                     out.setCreateJob(write(it.spec()).setSchedule(write(it.schedule())));
-            case Operation.ScheduleJob it -> out.setScheduleJob(write(it));
-            case Operation.Restore it -> out.setRestore(write(it));
-            case Operation.EndRebuild it -> out.setEndRebuild(write(it));
-            case Operation.Share it ->
+            case PlatformOperation.ScheduleJob it -> out.setScheduleJob(write(it));
+            case PlatformOperation.Restore it -> out.setRestore(write(it));
+            case PlatformOperation.EndRebuild it -> out.setEndRebuild(write(it));
+            case PlatformOperation.Share it ->
                     out.setShare(
                             JournalProto.Share.newBuilder()
                                     .setKind(write(it.item().kind()))
                                     .setName(it.item().name())
                                     .setEnd(it.end()));
-            case Operation.RunRelease it ->
+            case PlatformOperation.RunRelease it ->
                     out.setRunRelease(
                             JournalProto.RunRelease.newBuilder()
                                     .setMachine(it.machine())
                                     .setApplication(it.task().application())
                                     .putAllParameters(it.task().parameters()));
-            case Operation.OrderMirror it -> out.setOrderMirror(it.mirror());
-            case Operation.ConfigureSite it -> out.setConfigureSite(write(it.options()));
+            case PlatformOperation.OrderMirror it -> out.setOrderMirror(it.mirror());
+            case PlatformOperation.ConfigureSite it -> out.setConfigureSite(write(it.options()));
         };
     }
 
@@ -165,7 +173,7 @@ public final class JournalCodec {
                 .putAllOptions(it.options());
     }
 
-    private static JournalProto.ScheduleJob.Builder write(Operation.ScheduleJob it) {
+    private static JournalProto.ScheduleJob.Builder write(PlatformOperation.ScheduleJob it) {
         return JournalProto.ScheduleJob.newBuilder()
                 .setJob(it.job())
                 .setEvery(it.every())
@@ -175,7 +183,7 @@ public final class JournalCodec {
                 .setCertificate(it.certificate());
     }
 
-    private static JournalProto.Restore.Builder write(Operation.Restore it) {
+    private static JournalProto.Restore.Builder write(PlatformOperation.Restore it) {
         return JournalProto.Restore.newBuilder()
                 .setJob(it.spec().job())
                 .setBackup(it.spec().backup())
@@ -185,7 +193,7 @@ public final class JournalCodec {
                 .setUntilMs(it.untilMs());
     }
 
-    private static JournalProto.EndRebuild.Builder write(Operation.EndRebuild it) {
+    private static JournalProto.EndRebuild.Builder write(PlatformOperation.EndRebuild it) {
         return JournalProto.EndRebuild.newBuilder()
                 .setDestination(it.destination())
                 .addAllJobs(it.jobs().stream().map(each -> write(each).build()).toList());
@@ -201,24 +209,29 @@ public final class JournalCodec {
         };
     }
 
-    static @Nullable Operation read(JournalProto.Entry it) {
+    static @Nullable PlatformOperation read(JournalProto.Entry it) {
+        return read(it, Database.SET);
+    }
+
+    private static @Nullable PlatformOperation read(JournalProto.Entry it, String set) {
         return switch (it.getOperationCase()) {
             case CREATE_SET -> read(it.getCreateSet());
-            case IN_VALKEY -> read(it.getInValkey());
-            case ADD_REPLICA -> new Operation.AddReplica(it.getAddReplica());
-            case REMOVE_REPLICA -> new Operation.RemoveReplica(it.getRemoveReplica());
+            case IN_SET -> read(it.getInSet().getEntry(), it.getInSet().getSet());
+            case ADD_REPLICA -> new PlatformOperation.AddReplica(set, it.getAddReplica());
+            case REMOVE_REPLICA -> new PlatformOperation.RemoveReplica(set, it.getRemoveReplica());
             case SET_PARAMETERS ->
-                    new Operation.SetParameters(it.getSetParameters().getOptionsMap());
+                    new PlatformOperation.SetParameters(set, it.getSetParameters().getOptionsMap());
             case CHANGE_FILE_SERVER -> read(it.getChangeFileServer());
-            case ROTATE_KEYS -> new Operation.RotateKeys();
+            case ROTATE_KEYS -> new PlatformOperation.RotateKeys();
             case REMOVE_MACHINES ->
-                    new Operation.RemoveMachines(it.getRemoveMachines().getNamesList());
+                    new PlatformOperation.RemoveMachines(it.getRemoveMachines().getNamesList());
             case CREATE_DATABASE -> read(it.getCreateDatabase());
-            case CONFIGURE_SET -> new Operation.ConfigureSet(it.getConfigureSet().getOptionsMap());
+            case CONFIGURE_SET ->
+                    new PlatformOperation.ConfigureSet(it.getConfigureSet().getOptionsMap());
             case CREATE_VOLUME -> read(it.getCreateVolume());
             case OWN_DIRECTORY -> read(it.getOwnDirectory());
             case CREATE_FILE ->
-                    new Operation.CreateFile(
+                    new PlatformOperation.CreateFile(
                             it.getCreateFile().getMachine(), it.getCreateFile().getPath());
             case CREATE_DESTINATION -> read(it.getCreateDestination());
             case CREATE_JOB -> read(it.getCreateJob());
@@ -226,21 +239,16 @@ public final class JournalCodec {
             case RESTORE -> read(it.getRestore());
             case END_REBUILD -> read(it.getEndRebuild());
             case SHARE -> read(it.getShare());
-            case ORDER_MIRROR -> new Operation.OrderMirror(it.getOrderMirror());
+            case ORDER_MIRROR -> new PlatformOperation.OrderMirror(it.getOrderMirror());
             case CONFIGURE_SITE ->
-                    new Operation.ConfigureSite(it.getConfigureSite().getOptionsMap());
+                    new PlatformOperation.ConfigureSite(it.getConfigureSite().getOptionsMap());
             case RUN_RELEASE -> read(it.getRunRelease());
             case OPERATION_NOT_SET -> null;
         };
     }
 
-    private static @Nullable Operation read(JournalProto.InValkey it) {
-        Operation operation = read(it.getEntry());
-        return operation == null ? null : new Operation.InValkey(it.getSet(), operation);
-    }
-
-    private static Operation read(JournalProto.CreateSet it) {
-        return new Operation.CreateSet(
+    private static PlatformOperation read(JournalProto.CreateSet it) {
+        return new PlatformOperation.CreateSet(
                 new ReplicaSetSpec(
                         it.getName(),
                         it.getEngine(),
@@ -250,57 +258,57 @@ public final class JournalCodec {
                 it.getCopy());
     }
 
-    private static Operation read(JournalProto.RunRelease it) {
-        return new Operation.RunRelease(
+    private static PlatformOperation read(JournalProto.RunRelease it) {
+        return new PlatformOperation.RunRelease(
                 it.getMachine(), new Task(it.getApplication(), "release", it.getParametersMap()));
     }
 
-    private static Operation read(JournalProto.CreateVolume it) {
+    private static PlatformOperation read(JournalProto.CreateVolume it) {
         VolumeSpec.Mount mount =
                 new VolumeSpec.Mount(it.getMountDirectory(), it.getMountNodesList());
-        return new Operation.CreateVolume(
+        return new PlatformOperation.CreateVolume(
                 new VolumeSpec(
                         it.getName(), it.getNodesList(), it.getDisk(), it.getRootDisk(), mount));
     }
 
-    private static Operation read(JournalProto.ServerChange it) {
-        return new Operation.ChangeFileServer(
+    private static PlatformOperation read(JournalProto.ServerChange it) {
+        return new PlatformOperation.ChangeFileServer(
                 new ServerChange(it.getFormer(), it.getNode(), it.getDisk(), it.getRootDisk()));
     }
 
-    private static Operation read(JournalProto.OwnDirectory it) {
-        return new Operation.OwnDirectory(
+    private static PlatformOperation read(JournalProto.OwnDirectory it) {
+        return new PlatformOperation.OwnDirectory(
                 it.getKey(), it.getMachine(), it.getPath(), it.getOwnersList());
     }
 
-    private static Operation read(JournalProto.CreateDestination it) {
-        return new Operation.CreateDestination(
+    private static PlatformOperation read(JournalProto.CreateDestination it) {
+        return new PlatformOperation.CreateDestination(
                 new DestinationSpec(it.getName(), it.getLocation(), it.getCredentialsSecret()));
     }
 
-    private static Operation read(JournalProto.CreateJob it) {
-        return new Operation.CreateJob(spec(it), read(it.getSchedule()));
+    private static PlatformOperation read(JournalProto.CreateJob it) {
+        return new PlatformOperation.CreateJob(spec(it), read(it.getSchedule()));
     }
 
     private static JobSpec spec(JournalProto.CreateJob it) {
         return new JobSpec(it.getName(), it.getSource(), it.getDestination(), it.getOptionsMap());
     }
 
-    private static Operation read(JournalProto.Restore it) {
-        return new Operation.Restore(
+    private static PlatformOperation read(JournalProto.Restore it) {
+        return new PlatformOperation.Restore(
                 new RestoreSpec(
                         it.getJob(), it.getBackup(), it.getTimeMs(), it.getDefinitionList()),
                 it.getTargetMs(),
                 it.getUntilMs());
     }
 
-    private static Operation read(JournalProto.EndRebuild it) {
-        return new Operation.EndRebuild(
+    private static PlatformOperation read(JournalProto.EndRebuild it) {
+        return new PlatformOperation.EndRebuild(
                 it.getDestination(), it.getJobsList().stream().map(JournalCodec::spec).toList());
     }
 
-    private static Operation.ScheduleJob read(JournalProto.ScheduleJob it) {
-        return new Operation.ScheduleJob(
+    private static PlatformOperation.ScheduleJob read(JournalProto.ScheduleJob it) {
+        return new PlatformOperation.ScheduleJob(
                 it.getJob(),
                 it.getEvery(),
                 it.getKeep(),
@@ -309,16 +317,16 @@ public final class JournalCodec {
                 it.getCertificate());
     }
 
-    private static @Nullable Operation read(JournalProto.Share it) {
+    private static @Nullable PlatformOperation read(JournalProto.Share it) {
         return Stream.of(Item.Kind.values())
                 .filter(each -> write(each) == it.getKind())
                 .findFirst()
-                .map(kind -> new Operation.Share(new Item(kind, it.getName()), it.getEnd()))
+                .map(kind -> new PlatformOperation.Share(new Item(kind, it.getName()), it.getEnd()))
                 .orElse(null);
     }
 
-    private static Operation read(JournalProto.CreateDatabase stored) {
-        return new Operation.CreateDatabase(
+    private static PlatformOperation read(JournalProto.CreateDatabase stored) {
+        return new PlatformOperation.CreateDatabase(
                 stored.getName(),
                 stored.getOwner().isEmpty() ? stored.getName() : stored.getOwner(),
                 stored.getSecret(),

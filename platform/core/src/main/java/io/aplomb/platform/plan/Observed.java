@@ -82,6 +82,19 @@ public record Observed(
                 unfinished);
     }
 
+    Observed with(Journal other) {
+        return new Observed(
+                snapshot,
+                cib,
+                secrets,
+                other,
+                machines,
+                databaseData,
+                addressProblems,
+                network,
+                unfinished);
+    }
+
     Optional<ClusterOverview> cluster() {
         return Optional.ofNullable(snapshot.cluster());
     }

@@ -3,7 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SiteLink;
@@ -71,12 +71,13 @@ final class Planner {
         timing();
         new ClientAccess(draft).check();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
-        List<Operation> backups =
+        List<PlatformOperation> backups =
                 new ArrayList<>(
                         operations.backups(
                                 desired.sourceDirectory(), desired.installedCertificate()));
         // A machine that leaves has no copy of the file, and so must not be asked for its backup.
-        List<Operation> last = backups.isEmpty() ? List.of() : List.of(backups.removeLast());
+        List<PlatformOperation> last =
+                backups.isEmpty() ? List.of() : List.of(backups.removeLast());
         if (partial) {
             link();
         } else {
@@ -97,7 +98,7 @@ final class Planner {
                 partial);
     }
 
-    private void changes(List<Operation> backups) {
+    private void changes(List<PlatformOperation> backups) {
         DataSteps data = new DataSteps(draft);
         InstanceSteps instances = new InstanceSteps(draft);
         FileSteps files = new FileSteps(draft);
@@ -151,9 +152,9 @@ final class Planner {
         return platform.link().isPresent() && observed.isLinked();
     }
 
-    private boolean performAll(List<Operation> all) {
+    private boolean performAll(List<PlatformOperation> all) {
         boolean any = false;
-        for (Operation each : all) {
+        for (PlatformOperation each : all) {
             any |= draft.perform(each);
         }
         return any;

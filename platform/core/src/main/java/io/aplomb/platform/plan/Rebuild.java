@@ -1,7 +1,7 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.DataOperations;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.storage.backup.RestorePoint;
 import java.util.List;
 import java.util.Map;
@@ -44,19 +44,24 @@ public record Rebuild(
     }
 
     /** Returns the restores that a journal has as done. */
-    public static List<Operation.Restore> restored(Journal journal) {
+    public static List<PlatformOperation.Restore> restored(Journal journal) {
         return journal.entries().values().stream()
-                .filter(each -> each.done() && each.operation() instanceof Operation.Restore)
-                .map(each -> (Operation.Restore) each.operation())
+                .filter(
+                        each ->
+                                each.done()
+                                        && each.operation() instanceof PlatformOperation.Restore)
+                .map(each -> (PlatformOperation.Restore) each.operation())
                 .toList();
     }
 
     static boolean hasBegun(Journal journal) {
-        return journal.find(Operation.Restore.key(DataOperations.STATE_JOB)).isPresent();
+        return journal.find(PlatformOperation.Restore.key(DataOperations.STATE_JOB)).isPresent();
     }
 
     static boolean hasEnded(Journal journal) {
-        return journal.find(Operation.EndRebuild.KEY).filter(Journal.Entry::done).isPresent();
+        return journal.find(PlatformOperation.EndRebuild.KEY)
+                .filter(Journal.Entry::done)
+                .isPresent();
     }
 
     @Override

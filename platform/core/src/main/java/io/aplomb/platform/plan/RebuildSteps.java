@@ -3,7 +3,7 @@ package io.aplomb.platform.plan;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.compile.DataOperations;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.storage.backup.Destination;
@@ -113,7 +113,8 @@ record RebuildSteps(Draft draft) {
         }
         // An interrupted restore may have placed the primary's files.
         boolean restoring =
-                observed.entry(Operation.Restore.key(DataOperations.DATABASE_JOB)).isPresent();
+                observed.entry(PlatformOperation.Restore.key(DataOperations.DATABASE_JOB))
+                        .isPresent();
         observed.databaseData().stream()
                 .filter(each -> !restoring)
                 .forEach(
@@ -125,8 +126,8 @@ record RebuildSteps(Draft draft) {
         journal.entries().values().stream()
                 .filter(each -> each.done() || observed.database().isPresent())
                 .map(Journal.Entry::operation)
-                .filter(Operation.Restore.class::isInstance)
-                .map(Operation.Restore.class::cast)
+                .filter(PlatformOperation.Restore.class::isInstance)
+                .map(PlatformOperation.Restore.class::cast)
                 .filter(
                         each ->
                                 each.targetMs() != rebuild.targetMs()
@@ -201,7 +202,7 @@ record RebuildSteps(Draft draft) {
 
     private void restore(RestorePoint point, List<String> definition) {
         draft.perform(
-                new Operation.Restore(
+                new PlatformOperation.Restore(
                         point.spec(definition),
                         draft.rebuild.orElseThrow().targetMs(),
                         point.untilMs()));
@@ -211,28 +212,28 @@ record RebuildSteps(Draft draft) {
      * Adds the steps that continue the backups, and returns those of their operations that remain
      * to be planned.
      */
-    List<Operation> end(List<Operation> backups) {
+    List<PlatformOperation> end(List<PlatformOperation> backups) {
         if (draft.rebuild.isEmpty()) {
             return backups;
         }
         Rebuild.Key key = draft.rebuild.get().key();
-        List<Operation> existing =
+        List<PlatformOperation> existing =
                 backups.stream()
                         .filter(
                                 each ->
                                         continued(key).isPresent()
-                                                && !(each instanceof Operation.ScheduleJob))
+                                                && !(each instanceof PlatformOperation.ScheduleJob))
                         .toList();
         List<JobSpec> jobs =
                 existing.stream()
                         .flatMap(
                                 each ->
-                                        each instanceof Operation.CreateJob job
+                                        each instanceof PlatformOperation.CreateJob job
                                                 ? Stream.of(job.scheduled())
                                                 : Stream.empty())
                         .toList();
-        draft.perform(new Operation.EndRebuild(destination(key).name(), jobs));
-        List<Operation> adopted =
+        draft.perform(new PlatformOperation.EndRebuild(destination(key).name(), jobs));
+        List<PlatformOperation> adopted =
                 existing.stream()
                         .filter(each -> draft.observed.entry(each.key()).isEmpty())
                         .toList();
@@ -241,7 +242,7 @@ record RebuildSteps(Draft draft) {
     }
 
     /** Keeps a rebuild that is repeated much later from returning to the releases of its backup. */
-    void refuseOnceComplete(List<Operation> last) {
+    void refuseOnceComplete(List<PlatformOperation> last) {
         Journal journal = draft.observed.journal();
         if (draft.rebuild.isPresent()
                 && Rebuild.hasEnded(journal)

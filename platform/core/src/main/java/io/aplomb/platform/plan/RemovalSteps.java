@@ -5,8 +5,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.model.Database;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.sites.model.Item;
 import java.util.ArrayList;
@@ -33,7 +32,8 @@ record RemovalSteps(Draft draft) {
             if (draft.lost.contains(each.machine())) {
                 draft.initial
                         .entry(
-                                new Operation.Share(new Item(Item.Kind.RESOURCE, each.id()), "")
+                                new PlatformOperation.Share(
+                                                new Item(Item.Kind.RESOURCE, each.id()), "")
                                         .key())
                         .map(Journal.Entry::operation)
                         .ifPresent(
@@ -48,7 +48,7 @@ record RemovalSteps(Draft draft) {
         }
         if (!draft.lost.isEmpty()) {
             addressBan().ifPresent(steps::add);
-            steps.add(new Step.Perform(new Operation.RemoveMachines(draft.lost)));
+            steps.add(new Step.Perform(new PlatformOperation.RemoveMachines(draft.lost)));
         }
         return steps;
     }
@@ -78,7 +78,7 @@ record RemovalSteps(Draft draft) {
      * could not do without a loss of the quorum.
      */
     Optional<Step> rotation() {
-        Operation rotation = new Operation.RotateKeys();
+        PlatformOperation rotation = new PlatformOperation.RotateKeys();
         boolean due =
                 !draft.lost.isEmpty()
                         || draft.initial
@@ -106,13 +106,10 @@ record RemovalSteps(Draft draft) {
                                     set.name()));
         }
         return lost.stream()
-                .<Operation>map(Operation.RemoveReplica::new)
-                .map(
-                        removal ->
-                                set.name().equals(Database.SET)
-                                        ? removal
-                                        : new Operation.InValkey(set.name(), removal))
-                .<Step>map(Step.Perform::new)
+                .<Step>map(
+                        node ->
+                                new Step.Perform(
+                                        new PlatformOperation.RemoveReplica(set.name(), node)))
                 .toList();
     }
 
@@ -132,8 +129,8 @@ record RemovalSteps(Draft draft) {
         }
         List<String> live = former.stream().filter(each -> !draft.lost.contains(each)).toList();
         if (!live.isEmpty()) {
-            draft.changes.add(new Step.Perform(new Operation.RemoveMachines(live)));
-            draft.changes.add(new Step.Perform(new Operation.RotateKeys()));
+            draft.changes.add(new Step.Perform(new PlatformOperation.RemoveMachines(live)));
+            draft.changes.add(new Step.Perform(new PlatformOperation.RotateKeys()));
         }
     }
 }

@@ -7,7 +7,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.NetworkPolicy;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,7 +146,8 @@ public record Rollback(Journal start, List<Step> inverses, List<String> lasting)
     public Journal withFormerReleases(Journal journal) {
         Journal result = journal;
         for (Journal.Entry entry : journal.entries().values()) {
-            if (entry.operation() instanceof Operation.RunRelease release && !equals(NONE)) {
+            if (entry.operation() instanceof PlatformOperation.RunRelease release
+                    && !equals(NONE)) {
                 Optional<Journal.Entry> known = start.find(release.key());
                 result =
                         known.isPresent()

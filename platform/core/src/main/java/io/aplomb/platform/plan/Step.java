@@ -7,7 +7,7 @@ import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.NetworkPolicy;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Account;
 import io.aplomb.storage.backup.DestinationSpec;
 import java.util.List;
@@ -28,7 +28,8 @@ public sealed interface Step {
                     earlier instanceof Upload other
                             && !(it.machine().equals(other.machine())
                                     && it.artifact().digest().equals(other.artifact().digest()));
-            case Perform(Operation.CreateSet _), AwaitDatabase _ -> earlier instanceof Upload;
+            case Perform(PlatformOperation.CreateSet _), AwaitDatabase _ ->
+                    earlier instanceof Upload;
             case Configure it -> it.previous().isEmpty() && earlier instanceof AwaitDatabase;
             case Start it ->
                     earlier instanceof Start other
@@ -79,7 +80,7 @@ public sealed interface Step {
     }
 
     /** Carries out an operation, and records that in the journal. */
-    record Perform(Operation operation) implements Step {
+    record Perform(PlatformOperation operation) implements Step {
         @Override
         public String description() {
             return operation.description();
@@ -91,11 +92,14 @@ public sealed interface Step {
      *
      * @param restoration the operation that sets it up again
      */
-    record Forget(String description, Operation operation, Optional<Operation> restoration)
+    record Forget(
+            String description,
+            PlatformOperation operation,
+            Optional<PlatformOperation> restoration)
             implements Step {}
 
     /** Records an operation as done, because what it creates exists. */
-    record Adopt(Operation operation) implements Step {
+    record Adopt(PlatformOperation operation) implements Step {
         @Override
         public String description() {
             return "adopt the existing "

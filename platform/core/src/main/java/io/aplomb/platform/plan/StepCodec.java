@@ -1,23 +1,17 @@
 package io.aplomb.platform.plan;
 
-import io.aplomb.base.net.InternalPort;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.NetworkPolicy;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.plan.proto.JournalProto;
 import io.aplomb.platform.plan.proto.RunProto;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 
 /** The stored form of the steps that a {@link Rollback} or a {@link Backlog} can have. */
 final class StepCodec {
@@ -36,8 +30,10 @@ final class StepCodec {
                     out.setDescription(it.description())
                             .setConfigureNetwork(
                                     RunProto.Step.ConfigureNetwork.newBuilder()
-                                            .setPrevious(write(it.previous().orElseThrow()))
-                                            .setPolicy(write(it.policy())));
+                                            .setPrevious(
+                                                    NetworkPolicyCodec.write(
+                                                            it.previous().orElseThrow()))
+                                            .setPolicy(NetworkPolicyCodec.write(it.policy())));
             case Step.Perform it -> out.setPerform(JournalCodec.write(it.operation()));
             case Step.Forget it ->
                     out.setDescription(it.description())
@@ -91,8 +87,10 @@ final class StepCodec {
             case CONFIGURE_NETWORK ->
                     new Step.ConfigureNetwork(
                             description,
-                            Optional.of(read(it.getConfigureNetwork().getPrevious())),
-                            read(it.getConfigureNetwork().getPolicy()));
+                            Optional.of(
+                                    NetworkPolicyCodec.read(
+                                            it.getConfigureNetwork().getPrevious())),
+                            NetworkPolicyCodec.read(it.getConfigureNetwork().getPolicy()));
             case PERFORM -> new Step.Perform(read(it.getPerform()));
             case FORGET -> new Step.Forget(description, read(it.getForget()), Optional.empty());
             case CONFIGURE -> read(it.getConfigure());
@@ -122,7 +120,7 @@ final class StepCodec {
         };
     }
 
-    private static Operation read(JournalProto.Entry entry) {
+    private static PlatformOperation read(JournalProto.Entry entry) {
         return Optional.ofNullable(JournalCodec.read(entry))
                 .orElseThrow(() -> new IllegalArgumentException("an operation of a later version"));
     }
@@ -183,57 +181,5 @@ final class StepCodec {
     private static Element read(RunProto.Step.Element it) {
         return Element.of(it.getName(), it.getAttributesMap())
                 .withChildren(it.getChildrenList().stream().map(StepCodec::read).toList());
-    }
-
-    private static RunProto.Step.NetworkPolicy.Builder write(NetworkPolicy it) {
-        RunProto.Step.NetworkPolicy.Builder out =
-                RunProto.Step.NetworkPolicy.newBuilder()
-                        .setFirewall(it.firewall())
-                        .setEncryption(it.encryption().name())
-                        .addAllMachines(it.machines())
-                        .addAllTrusted(it.trusted())
-                        .addAllFileServers(it.fileServers());
-        it.ports()
-                .forEach(
-                        (machine, ports) ->
-                                out.putPorts(
-                                        machine,
-                                        RunProto.Step.Ports.newBuilder()
-                                                .addAllPorts(
-                                                        ports.stream()
-                                                                .map(StepCodec::write)
-                                                                .toList())
-                                                .build()));
-        return out;
-    }
-
-    private static NetworkPolicy read(RunProto.Step.NetworkPolicy it) {
-        Map<String, List<InternalPort>> ports = new HashMap<>();
-        it.getPortsMap()
-                .forEach(
-                        (machine, own) ->
-                                ports.put(
-                                        machine,
-                                        own.getPortsList().stream().map(StepCodec::read).toList()));
-        return new NetworkPolicy(
-                it.getFirewall(),
-                NetworkPolicy.Encryption.valueOf(it.getEncryption()),
-                Set.copyOf(it.getMachinesList()),
-                Set.copyOf(it.getTrustedList()),
-                ports,
-                Set.copyOf(it.getFileServersList()));
-    }
-
-    private static RunProto.Step.Port write(InternalPort it) {
-        return RunProto.Step.Port.newBuilder()
-                .setProtocol(it.protocol())
-                .setFirst(it.first())
-                .setLast(it.last())
-                .addAllSenders(it.senders())
-                .build();
-    }
-
-    private static InternalPort read(RunProto.Step.Port it) {
-        return new InternalPort(it.getProtocol(), it.getFirst(), it.getLast(), it.getSendersList());
     }
 }

@@ -2,7 +2,7 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import java.util.Map;
 import java.util.Optional;
 
@@ -79,49 +79,52 @@ public sealed interface Undo {
         };
     }
 
-    private static Undo of(Operation operation, Desired desired, Observed before) {
-        Optional<Operation> known = before.entry(operation.key()).map(Journal.Entry::operation);
-        Operation noParameters = new Operation.SetParameters(Map.of());
-        boolean hadSet = before.database().isPresent();
+    private static Undo of(PlatformOperation operation, Desired desired, Observed before) {
+        Optional<PlatformOperation> known =
+                before.entry(operation.key()).map(Journal.Entry::operation);
+        boolean hadSet =
+                operation instanceof PlatformOperation.InSet inSet
+                        && Health.set(before.snapshot(), inSet.set()).isPresent();
         return switch (operation) {
-            case Operation.SetParameters _ when hadSet -> performing(known.orElse(noParameters));
-            case Operation.InValkey(String set, Operation.SetParameters _) ->
-                    performing(known.orElse(new Operation.InValkey(set, noParameters)));
-            case Operation.ConfigureSet _ when hadSet ->
+            case PlatformOperation.SetParameters it when hadSet ->
+                    performing(
+                            known.orElse(new PlatformOperation.SetParameters(it.set(), Map.of())));
+            case PlatformOperation.ConfigureSet _ when hadSet ->
                     performing(
                             known.orElse(new DataOperations(desired.platform()).defaultOptions()));
             // A release that serves is not withdrawn because its backup has failed.
-            case Operation.ScheduleJob it when !it.source().isEmpty() -> new Impossible(true);
-            case Operation.RemoveMachines _ -> new Impossible(true);
-            case Operation.ScheduleJob _, Operation.OwnDirectory _ ->
+            case PlatformOperation.ScheduleJob it when !it.source().isEmpty() ->
+                    new Impossible(true);
+            case PlatformOperation.RemoveMachines _ -> new Impossible(true);
+            case PlatformOperation.ScheduleJob _, PlatformOperation.OwnDirectory _ ->
                     performing(known, new Unnecessary());
-            case Operation.ConfigureSite _ -> performing(known, new Impossible(false));
-            case Operation.CreateFile _, Operation.CreateDestination _ -> new Unnecessary();
-            case Operation.CreateSet _,
-                    Operation.InValkey _,
-                    Operation.AddReplica _,
-                    Operation.RemoveReplica _,
-                    Operation.SetParameters _,
-                    Operation.ConfigureSet _,
-                    Operation.CreateDatabase _,
-                    Operation.CreateVolume _,
-                    Operation.ChangeFileServer _,
-                    Operation.RotateKeys _,
-                    Operation.CreateJob _,
-                    Operation.Restore _,
-                    Operation.EndRebuild _,
-                    Operation.Share _,
-                    Operation.OrderMirror _,
-                    Operation.RunRelease _ ->
+            case PlatformOperation.ConfigureSite _ -> performing(known, new Impossible(false));
+            case PlatformOperation.CreateFile _, PlatformOperation.CreateDestination _ ->
+                    new Unnecessary();
+            case PlatformOperation.CreateSet _,
+                    PlatformOperation.AddReplica _,
+                    PlatformOperation.RemoveReplica _,
+                    PlatformOperation.SetParameters _,
+                    PlatformOperation.ConfigureSet _,
+                    PlatformOperation.CreateDatabase _,
+                    PlatformOperation.CreateVolume _,
+                    PlatformOperation.ChangeFileServer _,
+                    PlatformOperation.RotateKeys _,
+                    PlatformOperation.CreateJob _,
+                    PlatformOperation.Restore _,
+                    PlatformOperation.EndRebuild _,
+                    PlatformOperation.Share _,
+                    PlatformOperation.OrderMirror _,
+                    PlatformOperation.RunRelease _ ->
                     new Impossible(false);
         };
     }
 
-    private static Undo performing(Optional<Operation> former, Undo otherwise) {
+    private static Undo performing(Optional<PlatformOperation> former, Undo otherwise) {
         return former.map(Undo::performing).orElse(otherwise);
     }
 
-    private static Undo performing(Operation former) {
+    private static Undo performing(PlatformOperation former) {
         return new Inverse(new Step.Perform(former));
     }
 }

@@ -4,15 +4,12 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Valkey;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** The part of a plan for the applications' Valkey. It deletes no data. Not thread-safe. */
 record ValkeySteps(Draft draft) {
@@ -30,16 +27,12 @@ record ValkeySteps(Draft draft) {
         List<String> nodes = known.map(DataSteps::nodes).orElse(valkey.on());
         ReplicaSetSpec spec = spec(valkey, nodes);
         new RebuildSteps(draft).database(spec);
-        perform(valkey, new Operation.CreateSet(spec, false), known.isEmpty());
-        members(
-                valkey,
-                nodes.stream()
-                        .filter(node -> known.isEmpty() || !draft.lost.contains(node))
-                        .toList());
-        Operation settings = new Operation.SetParameters(valkey.settings());
-        if (!valkey.settings().isEmpty() || entry(valkey, settings).isPresent()) {
-            perform(valkey, settings, known.isEmpty());
+        draft.create(new PlatformOperation.CreateSet(spec, false), known.isPresent());
+        SetSteps set = new SetSteps(draft, valkey.set());
+        if (known.isPresent()) {
+            set.members(valkey.on(), nodes);
         }
+        set.parameters(valkey.settings());
     }
 
     private static ReplicaSetSpec spec(Valkey valkey, List<String> nodes) {
@@ -51,46 +44,10 @@ record ValkeySteps(Draft draft) {
                 valkey.set(), Engine.VALKEY.label(), nodes, nodes.getFirst(), options);
     }
 
-    private void members(Valkey valkey, List<String> members) {
-        for (String node : valkey.on()) {
-            Operation addition = new Operation.AddReplica(node);
-            if (!members.contains(node) || isUnfinished(valkey, addition)) {
-                perform(valkey, addition, true);
-            }
-        }
-        Set<String> machines = new TreeSet<>(members);
-        machines.addAll(draft.observed.machines().keySet());
-        for (String node : machines) {
-            Operation removal = new Operation.RemoveReplica(node);
-            if (!valkey.on().contains(node)
-                    && (members.contains(node) || isUnfinished(valkey, removal))) {
-                perform(valkey, removal, true);
-            }
-        }
-    }
-
-    private boolean isUnfinished(Valkey valkey, Operation operation) {
-        return entry(valkey, operation).filter(entry -> !entry.done()).isPresent();
-    }
-
-    private Optional<Journal.Entry> entry(Valkey valkey, Operation operation) {
-        return draft.observed.entry(new Operation.InValkey(valkey.set(), operation).key());
-    }
-
-    /** Adds an operation unless it is done. The cluster may show that it is needed again. */
-    private void perform(Valkey valkey, Operation operation, boolean needed) {
-        Operation inSet = new Operation.InValkey(valkey.set(), operation);
-        if (needed) {
-            draft.changes.add(new Step.Perform(inSet));
-        } else {
-            draft.perform(inSet);
-        }
-    }
-
     /** Adds the steps that stop the sets which no application uses any more. */
     void remove() {
         List<String> wanted = draft.desired.platform().valkeys().stream().map(Valkey::set).toList();
-        for (Operation.InValkey creation : creations()) {
+        for (PlatformOperation.CreateSet creation : creations()) {
             String set = creation.set();
             if (!wanted.contains(set)) {
                 draft.confirm("db:" + set, set + " stops; its data stays on the disks");
@@ -116,18 +73,13 @@ record ValkeySteps(Draft draft) {
                 .toList();
     }
 
-    private List<Operation.InValkey> creations() {
-        List<Operation.InValkey> found = new ArrayList<>();
-        for (Journal.Entry entry : draft.observed.journal().entries().values()) {
-            if (entry.operation() instanceof Operation.InValkey inSet
-                    && inSet.operation() instanceof Operation.CreateSet) {
-                found.add(inSet);
-            }
-        }
-        return found;
+    private List<PlatformOperation.CreateSet> creations() {
+        return draft.observed.journal().sets().stream()
+                .filter(creation -> !creation.isInDatabase())
+                .toList();
     }
 
-    private static Step removal(Operation.InValkey creation) {
+    private static Step removal(PlatformOperation.CreateSet creation) {
         return new Step.Forget(
                 "remove %s from the cluster".formatted(creation.set()), creation, Optional.empty());
     }

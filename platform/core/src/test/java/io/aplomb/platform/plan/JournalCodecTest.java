@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.aplomb.api.admin.ReplicaSetSpec;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.model.Database;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobSpec;
@@ -21,11 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the stored form of the journal. */
 class JournalCodecTest {
-    private static final Operation.ScheduleJob SCHEDULE =
-            new Operation.ScheduleJob("state", "6h", 7, 0, "", "");
-    private static final List<Operation> ALL =
+    private static final PlatformOperation.ScheduleJob SCHEDULE =
+            new PlatformOperation.ScheduleJob("state", "6h", 7, 0, "", "");
+    private static final List<PlatformOperation> ALL =
             List.of(
-                    new Operation.CreateSet(
+                    new PlatformOperation.CreateSet(
                             new ReplicaSetSpec(
                                     "database",
                                     "mariadb",
@@ -33,51 +34,55 @@ class JournalCodecTest {
                                     "b",
                                     Map.of("password-secret", "secret")),
                             true),
-                    new Operation.AddReplica("c"),
-                    new Operation.CreateDatabase("shop", "shop", "shop-secret", List.of("vector")),
-                    new Operation.ConfigureSet(Map.of("max-lag", "3")),
-                    new Operation.CreateVolume(
+                    new PlatformOperation.AddReplica(Database.SET, "c"),
+                    new PlatformOperation.CreateDatabase(
+                            "shop", "shop", "shop-secret", List.of("vector")),
+                    new PlatformOperation.ConfigureSet(Map.of("max-lag", "3")),
+                    new PlatformOperation.CreateVolume(
                             new VolumeSpec(
                                     "files",
                                     List.of("a", "b"),
                                     "/disk",
                                     true,
                                     new VolumeSpec.Mount("/srv", List.of("c")))),
-                    new Operation.OwnDirectory("files-owner", "a", "/srv", List.of("www", "root")),
-                    new Operation.CreateFile("a", "/srv/first"),
-                    new Operation.CreateDestination(
+                    new PlatformOperation.OwnDirectory(
+                            "files-owner", "a", "/srv", List.of("www", "root")),
+                    new PlatformOperation.CreateFile("a", "/srv/first"),
+                    new PlatformOperation.CreateDestination(
                             new DestinationSpec("vault", "sftp:u@h:/d", "login")),
-                    new Operation.CreateJob(
+                    new PlatformOperation.CreateJob(
                             new JobSpec(
                                     "state", "cluster", "vault", Map.of("archive-every", "off")),
                             SCHEDULE),
                     SCHEDULE,
-                    new Operation.Share(new Item(Item.Kind.DIRECTORY, "documents"), "a:/srv"),
-                    new Operation.OrderMirror("documents"),
-                    new Operation.ConfigureSite(Map.of("entry-address", "192.0.2.1")),
-                    new Operation.RunRelease(
+                    new PlatformOperation.Share(
+                            new Item(Item.Kind.DIRECTORY, "documents"), "a:/srv"),
+                    new PlatformOperation.OrderMirror("documents"),
+                    new PlatformOperation.ConfigureSite(Map.of("entry-address", "192.0.2.1")),
+                    new PlatformOperation.RunRelease(
                             "a", new Task("web", "release", Map.of("command", "./migrate"))));
 
-    private static final List<Operation> LATER =
+    private static final List<PlatformOperation> LATER =
             List.of(
-                    new Operation.RemoveReplica("b"),
-                    new Operation.SetParameters(Map.of("work_mem", "8MB")),
-                    new Operation.ChangeFileServer(new ServerChange("b", "c", "/disk", true)),
-                    new Operation.RemoveMachines(List.of("b")),
-                    new Operation.RotateKeys());
+                    new PlatformOperation.RemoveReplica(Database.SET, "b"),
+                    new PlatformOperation.SetParameters(Database.SET, Map.of("work_mem", "8MB")),
+                    new PlatformOperation.ChangeFileServer(
+                            new ServerChange("b", "c", "/disk", true)),
+                    new PlatformOperation.RemoveMachines(List.of("b")),
+                    new PlatformOperation.RotateKeys());
 
-    private static final List<Operation> REBUILD =
+    private static final List<PlatformOperation> REBUILD =
             List.of(
-                    new Operation.Restore(
+                    new PlatformOperation.Restore(
                             new RestoreSpec("database", "0a1b", 5, List.of("--port=1")), 7, 6),
-                    new Operation.EndRebuild(
+                    new PlatformOperation.EndRebuild(
                             "vault",
                             List.of(
                                     new JobSpec(
                                             "state", "cluster", "vault", Map.of("keep", "3")))));
 
-    private static final Operation VALKEY =
-            new Operation.InValkey("valkey-web", new Operation.AddReplica("c"));
+    private static final PlatformOperation VALKEY =
+            new PlatformOperation.AddReplica("valkey-web", "c");
 
     private static Journal journal() {
         Journal journal = Journal.EMPTY.withPending("web-a-8080");
@@ -89,9 +94,13 @@ class JournalCodecTest {
 
     @Test
     void everyOperation_keepsItsRecordedBytes() throws IOException {
-        assertThat(Stream.of(ALL, LATER, REBUILD, List.of(VALKEY)).flatMap(List::stream))
-                .<Class<?>>map(Operation::getClass)
-                .containsExactlyInAnyOrder(Operation.class.getPermittedSubclasses());
+        assertThat(Stream.of(ALL, LATER, REBUILD).flatMap(List::stream))
+                .<Class<?>>map(PlatformOperation::getClass)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(PlatformOperation.class, PlatformOperation.InSet.class)
+                                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                                .filter(Class::isRecord)
+                                .toList());
         assertThat(JournalCodec.decode(JournalCodec.encode(journal()))).isEqualTo(journal());
         RecordedBytes.assertMessagesPinned(
                 "platform/core/src/test/resources/io/aplomb/platform/plan/journal.hex",
@@ -108,7 +117,8 @@ class JournalCodecTest {
 
     @Test
     void operationsOfARebuild_keepTheirRecordedBytes() throws IOException {
-        Operation source = new Operation.ScheduleJob("state", "6h", 7, 0, "/source", "/site.pem");
+        PlatformOperation source =
+                new PlatformOperation.ScheduleJob("state", "6h", 7, 0, "/source", "/site.pem");
         RecordedBytes.assertMessagesPinned(
                 "platform/core/src/test/resources/io/aplomb/platform/plan/journal-rebuild.hex",
                 Stream.concat(REBUILD.stream(), Stream.of(source))
@@ -130,7 +140,8 @@ class JournalCodecTest {
     @Test
     void scheduleWithABandwidth_isReadBack() {
         Journal journal =
-                Journal.EMPTY.with(new Operation.ScheduleJob("files", "6h", 7, 512, "", ""), true);
+                Journal.EMPTY.with(
+                        new PlatformOperation.ScheduleJob("files", "6h", 7, 512, "", ""), true);
 
         assertThat(JournalCodec.decode(JournalCodec.encode(journal))).isEqualTo(journal);
     }

@@ -10,9 +10,10 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.compile.NetworkPolicy;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.model.Account;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.LabPart;
 import io.aplomb.testkit.RecordedBytes;
 import java.io.IOException;
@@ -67,7 +68,7 @@ class RunValueTest {
                         Map.of("n1", List.of(new InternalPort("tcp", 1, 2, List.of("c")))),
                         Set.of("n2"));
         Instance instance = Instance.of(definition("Process"));
-        Operation operation = new Operation.AddReplica("n1");
+        PlatformOperation operation = new PlatformOperation.AddReplica(Database.SET, "n1");
         List<Step> inverses =
                 List.of(
                         new Step.Change("timing", new ClusterChange.SetTiming("fast", "default")),

@@ -7,7 +7,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
@@ -264,7 +264,7 @@ public final class Applier {
     /** Machines stay in the cluster if a later step fails, so the next run asks for no token. */
     private void formCluster(List<Step> steps) throws IOException, InterruptedException {
         for (Step step : steps) {
-            if (step instanceof Step.Perform(Operation.RotateKeys _)) {
+            if (step instanceof Step.Perform(PlatformOperation.RotateKeys _)) {
                 // A rotation would lock out a new member that is not online yet.
                 awaitMembers();
             }

@@ -10,7 +10,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
@@ -74,7 +74,7 @@ public record Observer(Cluster cluster) {
         }
         boolean isNew =
                 Health.database(snapshot).isEmpty()
-                        && state.journal().find(Operation.CreateSet.KEY).isEmpty();
+                        && state.journal().find(PlatformOperation.CreateSet.KEY).isEmpty();
         Element cib = parse(state.cib());
         List<String> addressProblems =
                 addressProblems(desired.platform().entry(), cib, machines.keySet());

@@ -6,8 +6,7 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.compile.Definition;
-import io.aplomb.platform.compile.Operation;
-import io.aplomb.platform.model.Database;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
@@ -23,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The execution and the removal of {@link Operation}s. The journal names each from before it
- * begins, so that a later run repeats one that was interrupted.
+ * The execution and the removal of {@link PlatformOperation}s. The journal names each from before
+ * it begins, so that a later run repeats one that was interrupted.
  *
  * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
  */
@@ -35,81 +34,83 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
      * Carries out an operation. After a conflict the journal is as before, so that a rollback
      * leaves the other object alone.
      */
-    void perform(Operation operation) throws CommandFailure, IOException, InterruptedException {
+    void perform(PlatformOperation operation)
+            throws CommandFailure, IOException, InterruptedException {
         Journal before = new Observer(cluster).journal();
-        if (operation instanceof Operation.ConfigureSite next
+        if (operation instanceof PlatformOperation.ConfigureSite next
                 && before.find(next.key()).map(Journal.Entry::operation).orElse(null)
-                        instanceof Operation.ConfigureSite last
+                        instanceof PlatformOperation.ConfigureSite last
                 && !next.resets(last).isEmpty()) {
             // Once the journal has the new options, nothing names the former ones.
             cluster.local().record(journal -> journal.with(last, false));
             cluster.sites().configure(next.resets(last));
         }
-        cluster.local().record(journal -> journal.with(operation, false));
-        Outcome outcome = ensure(operation, Database.SET);
+        cluster.local()
+                .record(journal -> journal.withoutDependents(operation).with(operation, false));
+        Outcome outcome = ensure(operation);
         cluster.local()
                 .record(journal -> outcome.isConflict() ? before : journal.with(operation, true));
         CommandFailure.requireNoConflict(outcome);
     }
 
-    private Outcome ensure(Operation operation, String set)
+    private Outcome ensure(PlatformOperation operation)
             throws CommandFailure, IOException, InterruptedException {
         switch (operation) {
-            case Operation.InValkey it -> {
-                return ensure(it.operation(), it.set());
-            }
-            case Operation.CreateSet it -> {
+            case PlatformOperation.CreateSet it -> {
                 return it.copy()
                         ? cluster.sites().ensure(it.item(), overwrite)
                         : cluster.databases().ensure(it.spec(), overwrite);
             }
-            case Operation.CreateVolume it -> {
+            case PlatformOperation.CreateVolume it -> {
                 return cluster.volumes().ensure(it.spec());
             }
-            case Operation.CreateDestination it -> {
+            case PlatformOperation.CreateDestination it -> {
                 return cluster.backups().ensureDestination(it.spec());
             }
-            case Operation.CreateJob it -> {
+            case PlatformOperation.CreateJob it -> {
                 return cluster.backups().ensureJob(it.scheduled());
             }
-            case Operation.Share it -> {
+            case PlatformOperation.Share it -> {
                 return share(it);
             }
-            case Operation.AddReplica it ->
-                    cluster.databases().addReplica(set, it.node(), overwrite);
-            case Operation.RemoveReplica it -> cluster.databases().removeReplica(set, it.node());
-            case Operation.SetParameters it ->
-                    cluster.databases().setParameters(set, it.parameters());
-            case Operation.ChangeFileServer it ->
+            case PlatformOperation.AddReplica it ->
+                    cluster.databases().addReplica(it.set(), it.node(), overwrite);
+            case PlatformOperation.RemoveReplica it ->
+                    cluster.databases().removeReplica(it.set(), it.node());
+            case PlatformOperation.SetParameters it ->
+                    cluster.databases().setParameters(it.set(), it.parameters());
+            case PlatformOperation.ChangeFileServer it ->
                     cluster.volumes().changeServer(SharedFiles.VOLUME, it.change());
-            case Operation.RotateKeys _ -> rotateKeys();
-            case Operation.RemoveMachines it -> removeMachines(it.names());
-            case Operation.CreateDatabase it ->
+            case PlatformOperation.RotateKeys _ -> rotateKeys();
+            case PlatformOperation.RemoveMachines it -> removeMachines(it.names());
+            case PlatformOperation.CreateDatabase it ->
                     cluster.databases()
                             .createDatabase(
-                                    set,
+                                    it.set(),
                                     new OwnedDatabase(
                                             it.name(), it.owner(), it.secret(), it.extensions()));
-            case Operation.ConfigureSet it -> cluster.databases().configure(set, it.options());
-            case Operation.OwnDirectory it ->
+            case PlatformOperation.ConfigureSet it ->
+                    cluster.databases().configure(it.set(), it.options());
+            case PlatformOperation.OwnDirectory it ->
                     cluster.machine(it.machine()).own(it.path(), it.owners());
-            case Operation.CreateFile it -> cluster.machine(it.machine()).createFile(it.path());
-            case Operation.ScheduleJob it -> schedule(it);
-            case Operation.Restore it -> {
+            case PlatformOperation.CreateFile it ->
+                    cluster.machine(it.machine()).createFile(it.path());
+            case PlatformOperation.ScheduleJob it -> schedule(it);
+            case PlatformOperation.Restore it -> {
                 return restore(it.spec());
             }
-            case Operation.EndRebuild it ->
+            case PlatformOperation.EndRebuild it ->
                     cluster.backups().takeOver(it.destination(), it.jobs().toArray(JobSpec[]::new));
-            case Operation.OrderMirror it -> {
+            case PlatformOperation.OrderMirror it -> {
                 ClusterChange.OrderAfterFiles order =
                         new ClusterChange.OrderAfterFiles(it.mirror());
                 if (!order.isIn(new Observer(cluster).cib())) {
                     cluster.change(order);
                 }
             }
-            case Operation.RunRelease it ->
+            case PlatformOperation.RunRelease it ->
                     new TaskRunner(cluster, progress).release(it.machine(), it.task());
-            case Operation.ConfigureSite it -> cluster.sites().configure(it.options());
+            case PlatformOperation.ConfigureSite it -> cluster.sites().configure(it.options());
         }
         return Outcome.of(true);
     }
@@ -131,7 +132,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         return outcome;
     }
 
-    private void schedule(Operation.ScheduleJob schedule)
+    private void schedule(PlatformOperation.ScheduleJob schedule)
             throws CommandFailure, IOException, InterruptedException {
         cluster.backups().configure(schedule.job(), schedule.options());
         if (!schedule.source().isEmpty()) {
@@ -144,7 +145,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                 .record(
                         journal ->
                                 journal.withoutMachines(names)
-                                        .with(new Operation.RotateKeys(), false));
+                                        .with(new PlatformOperation.RotateKeys(), false));
         for (String name : names) {
             if (Definition.isStandby(new Observer(cluster).cib(), name)) {
                 // A successor of the same name would inherit it.
@@ -174,7 +175,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         }
     }
 
-    private Outcome share(Operation.Share share)
+    private Outcome share(PlatformOperation.Share share)
             throws CommandFailure, IOException, InterruptedException {
         Outcome outcome =
                 cluster.sites().ensure(new ItemSpec(share.item(), share.end()), List.of());
@@ -185,7 +186,8 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
     }
 
     /** Ends what an operation has set up, if the journal names it. */
-    void forget(Operation operation) throws CommandFailure, IOException, InterruptedException {
+    void forget(PlatformOperation operation)
+            throws CommandFailure, IOException, InterruptedException {
         Journal before = new Observer(cluster).journal();
         if (before.find(operation.key()).isEmpty()) {
             return;
@@ -193,17 +195,19 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         cluster.local().record(journal -> journal.with(operation, false));
         try {
             switch (operation) {
-                case Operation.InValkey it -> cluster.databases().remove(it.set());
-                case Operation.CreateSet it -> cluster.databases().remove(it.spec().name());
-                case Operation.CreateVolume it -> cluster.volumes().remove(it.spec().name());
-                case Operation.CreateJob it -> cluster.backups().removeJob(it.spec().name());
-                case Operation.Share it -> cluster.sites().remove(it.item());
+                case PlatformOperation.CreateSet it -> cluster.databases().remove(it.spec().name());
+                case PlatformOperation.CreateVolume it ->
+                        cluster.volumes().remove(it.spec().name());
+                case PlatformOperation.CreateJob it ->
+                        cluster.backups().removeJob(it.spec().name());
+                case PlatformOperation.Share it -> cluster.sites().remove(it.item());
                 default -> throw new IllegalArgumentException(operation + " cannot be undone");
             }
         } catch (CommandFailure refused) {
             cluster.local().record(_ -> before);
             throw refused;
         }
-        cluster.local().record(journal -> journal.without(operation.key()));
+        cluster.local()
+                .record(journal -> journal.withoutDependents(operation).without(operation.key()));
     }
 }

@@ -5,7 +5,7 @@ import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
 import io.aplomb.platform.apply.Source;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.storage.backup.JobReport;
@@ -44,7 +44,7 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                 "Rebuilt %s in %s.%n",
                 site.name(), PlatformBackup.duration(System.currentTimeMillis() - startMs));
         // After an interruption, the repository may have newer backups than were restored.
-        for (Operation.Restore each : Rebuild.restored(new Observer(cluster).journal())) {
+        for (PlatformOperation.Restore each : Rebuild.restored(new Observer(cluster).journal())) {
             out.printf(
                     "  %s: as of %s, %s before the start%n",
                     each.subject(),

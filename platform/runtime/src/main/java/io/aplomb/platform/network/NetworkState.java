@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import io.aplomb.base.net.InternalPort;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.node.ValueType;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.compile.NetworkPolicy;
+import io.aplomb.platform.plan.NetworkPolicyCodec;
 import io.aplomb.sites.node.SiteStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +25,9 @@ import java.util.stream.Stream;
 /** The replicated values from which a machine derives its firewall and its tunnel. Immutable. */
 record NetworkState(ClusterState state, String self) {
     static final String POLICY_NAME = "policy";
-    static final ValueType<NetworkPolicy> POLICY = json("network", NetworkPolicy.class);
+    static final ValueType<NetworkPolicy> POLICY =
+            ValueType.of("network", NetworkState::encode, NetworkState::decodePolicy)
+                    .withFormat(ClusterVersion.PROTOBUF_POLICY, NetworkPolicyCodec::encode);
     static final ValueType<NetworkClient.DrillAccess> DRILL =
             json("network-drill", NetworkClient.DrillAccess.class);
     static final ValueType<PublishedKey> KEY = json("tunnel-key", PublishedKey.class);
@@ -36,17 +40,27 @@ record NetworkState(ClusterState state, String self) {
     record PublishedKey(String certificateId, String key) {}
 
     private static <T> ValueType<T> json(String kind, Class<T> type) {
-        return ValueType.of(
-                kind,
-                value -> ByteString.copyFromUtf8(Json.write(value)),
-                bytes -> {
-                    try {
-                        return Json.read(bytes.toStringUtf8(), type);
-                    } catch (IOException damaged) {
-                        throw new IllegalArgumentException(
-                                "a stored " + kind + " is damaged", damaged);
-                    }
-                });
+        return ValueType.of(kind, NetworkState::encode, bytes -> decode(bytes, type));
+    }
+
+    private static ByteString encode(Object value) {
+        return ByteString.copyFromUtf8(Json.write(value));
+    }
+
+    private static <T> T decode(ByteString bytes, Class<T> type) {
+        try {
+            return Json.read(bytes.toStringUtf8(), type);
+        } catch (IOException damaged) {
+            throw new IllegalArgumentException(
+                    "a stored %s is damaged".formatted(type.getSimpleName()), damaged);
+        }
+    }
+
+    /** The former format is JSON. As a protobuf tag, its first byte would open a group. */
+    static NetworkPolicy decodePolicy(ByteString bytes) {
+        return bytes.startsWith(ByteString.copyFromUtf8("{"))
+                ? decode(bytes, NetworkPolicy.class)
+                : NetworkPolicyCodec.decode(bytes);
     }
 
     /** Returns the policy, unless there is none or this machine has been removed. */

@@ -128,7 +128,7 @@ record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
 
     /** Like {@link #databasePassword}, for one of the platform's Valkey sets. */
     String valkeyPassword(String set) throws IOException, InterruptedException {
-        return password(journal -> journal.valkeySecret(set));
+        return password(journal -> journal.secret(set));
     }
 
     private String password(Function<Journal, Optional<String>> name)

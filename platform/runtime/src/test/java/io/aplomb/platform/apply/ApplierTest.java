@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Step;
 import io.aplomb.sites.model.Item;
@@ -331,6 +333,28 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         apply(SMALL.replaceFirst("database: .*\n", ""));
 
         assertThat(apply(options)).contains("set the options of the database");
+    }
+
+    @Test
+    void removedDatabase_leavesNoEntryInTheJournal() throws Exception {
+        apply(
+                SMALL.replace(
+                        "postgresql,",
+                        "postgresql, options: {max-lag: 3}, settings: {work_mem: 8MB},"));
+        assertThat(operationsInSets()).hasSize(3);
+        confirmed.add("db:database");
+
+        apply(SMALL.replaceFirst("database: .*\n", ""));
+
+        assertThat(operationsInSets()).isEmpty();
+    }
+
+    private List<PlatformOperation> operationsInSets() throws IOException {
+        return new Observer(cluster)
+                .journal().entries().values().stream()
+                        .map(Journal.Entry::operation)
+                        .filter(PlatformOperation.InSet.class::isInstance)
+                        .toList();
     }
 
     @Test

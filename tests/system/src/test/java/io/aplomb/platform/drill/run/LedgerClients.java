@@ -8,7 +8,7 @@ import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.DataOperations;
-import io.aplomb.platform.compile.Operation;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.drill.Announcement;
 import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Platform;
@@ -87,7 +87,8 @@ public record LedgerClients(Path directory) implements Power {
     private static void finishRebuild(Clients.Work work, DrillSite site, String event, Instant loss)
             throws Exception {
         Map<String, Announcement> announced = new HashMap<>();
-        for (Operation.Restore each : Rebuild.restored(new Observer(site.cluster()).journal())) {
+        for (PlatformOperation.Restore each :
+                Rebuild.restored(new Observer(site.cluster()).journal())) {
             announced.put(
                     each.spec().job().replace(DataOperations.FILES_JOB, "directory"),
                     new Announcement(Instant.ofEpochMilli(each.untilMs()), loss));

@@ -2,6 +2,7 @@ package io.aplomb.platform.compile;
 
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.databases.model.Option;
+import io.aplomb.platform.model.Database;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.sites.model.SiteOption;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * A change that the journal records, because it cannot be read back or has several parts. Each can
  * be repeated. Immutable.
  */
-public sealed interface Operation {
+public sealed interface PlatformOperation {
     /** Returns its name in the journal. An operation replaces an earlier one with the same key. */
     String key();
 
@@ -31,17 +32,15 @@ public sealed interface Operation {
     String description();
 
     /** Returns whether an earlier operation with its key has had the same effect. */
-    default boolean repeats(Operation earlier) {
+    default boolean repeats(PlatformOperation earlier) {
         return equals(earlier);
     }
 
     /** Returns whether what it has created cannot get other settings. */
     default boolean isFixed() {
-        return this instanceof InValkey it
-                ? it.operation().isFixed()
-                : this instanceof CreateSet
-                        || this instanceof CreateVolume
-                        || this instanceof CreateDestination;
+        return this instanceof CreateSet
+                || this instanceof CreateVolume
+                || this instanceof CreateDestination;
     }
 
     /** Returns whether it can be undone without a loss of data. */
@@ -49,28 +48,63 @@ public sealed interface Operation {
         return false;
     }
 
+    /** Returns whether its effect ends with the object that another operation creates. */
+    default boolean dependsOn(PlatformOperation creation) {
+        return false;
+    }
+
+    /** An operation on a replica set. */
+    sealed interface InSet extends PlatformOperation {
+        /** Returns the name of the set. */
+        String set();
+
+        /** Returns whether the set is the platform's database, and not a Valkey. */
+        default boolean isInDatabase() {
+            return set().equals(Database.SET);
+        }
+
+        @Override
+        default boolean dependsOn(PlatformOperation creation) {
+            return creation instanceof CreateSet it
+                    && it.set().equals(set())
+                    && !(this instanceof CreateSet);
+        }
+
+        private static String key(String set, String name) {
+            return set.equals(Database.SET) ? name : set + ":" + name;
+        }
+    }
+
     /**
-     * Creates the replica set.
+     * Creates a replica set.
      *
      * @param copy whether it is the recovery site's copy
      */
-    record CreateSet(ReplicaSetSpec spec, boolean copy) implements Operation {
-        /** The key of this operation. */
+    record CreateSet(ReplicaSetSpec spec, boolean copy) implements InSet {
+        /** The key of this operation for the platform's database. */
         public static final String KEY = "database";
 
         @Override
+        public String set() {
+            return spec.name();
+        }
+
+        @Override
         public String key() {
-            return KEY;
+            return InSet.key(set(), KEY);
         }
 
         @Override
         public String description() {
-            return "%s the database on %s"
-                    .formatted(copy ? "copy" : "set up", String.join(", ", spec.nodes()));
+            return "%s %s on %s"
+                    .formatted(
+                            copy ? "copy" : "set up",
+                            isInDatabase() ? "the database" : set(),
+                            String.join(", ", spec.nodes()));
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof CreateSet it
                     && it.spec.engine().equals(spec.engine())
                     && it.spec.options().equals(spec.options());
@@ -86,79 +120,60 @@ public sealed interface Operation {
         }
     }
 
-    /** Performs an operation of the database in a replica set of Valkey instead. */
-    record InValkey(String set, Operation operation) implements Operation {
+    /** Adds a replica to a set. */
+    record AddReplica(String set, String node) implements InSet {
         @Override
         public String key() {
-            return set + ":" + operation.key();
+            return InSet.key(set, "replica:" + node);
         }
 
         @Override
         public String description() {
-            return switch (operation) {
-                case CreateSet it ->
-                        "set up %s on %s".formatted(set, String.join(", ", it.spec().nodes()));
-                case AddReplica it -> "add a replica of %s on %s".formatted(set, it.node());
-                case RemoveReplica it -> "remove the server of %s on %s".formatted(set, it.node());
-                default -> "change the settings of " + set;
-            };
-        }
-
-        @Override
-        public boolean repeats(Operation earlier) {
-            return earlier instanceof InValkey it && operation.repeats(it.operation);
+            return "add a replica %son %s".formatted(isInDatabase() ? "" : "of " + set + " ", node);
         }
     }
 
-    /** Adds a replica to the set. */
-    record AddReplica(String node) implements Operation {
+    /** Removes a server from a set, dead or alive. */
+    record RemoveReplica(String set, String node) implements InSet {
         @Override
         public String key() {
-            return "replica:" + node;
+            return new AddReplica(set, node).key();
         }
 
         @Override
         public String description() {
-            return "add a replica on " + node;
+            return "remove the %s on %s"
+                    .formatted(isInDatabase() ? "database server" : "server of " + set, node);
         }
     }
 
-    /** Removes a server from the set, dead or alive. */
-    record RemoveReplica(String node) implements Operation {
+    /** Sets the parameters of a set's servers, and resets the former ones. */
+    record SetParameters(String set, Map<String, String> parameters) implements InSet {
         @Override
         public String key() {
-            return new AddReplica(node).key();
+            return InSet.key(set, "database-settings");
         }
 
         @Override
         public String description() {
-            return "remove the database server on " + node;
-        }
-    }
-
-    /** Sets the parameters of the set's servers, and resets the former ones. */
-    record SetParameters(Map<String, String> parameters) implements Operation {
-        /** The key of this operation. */
-        public static final String KEY = "database-settings";
-
-        @Override
-        public String key() {
-            return KEY;
-        }
-
-        @Override
-        public String description() {
-            return "change the settings of the database, and restart its servers in turn if they need that";
+            return isInDatabase()
+                    ? "change the settings of the database, and restart its servers in turn if they need that"
+                    : "change the settings of " + set;
         }
     }
 
     /**
      * Gives the bricks of the volume to another machine, or fills those that a machine has lost.
      */
-    record ChangeFileServer(ServerChange change) implements Operation {
+    record ChangeFileServer(ServerChange change) implements PlatformOperation {
         @Override
         public String key() {
             return "file-server:" + change.node();
+        }
+
+        @Override
+        public boolean dependsOn(PlatformOperation creation) {
+            return creation instanceof CreateVolume;
         }
 
         @Override
@@ -174,7 +189,7 @@ public sealed interface Operation {
     }
 
     /** Removes machines from the cluster, and leaves a {@link RotateKeys} to be done. */
-    record RemoveMachines(List<String> names) implements Operation {
+    record RemoveMachines(List<String> names) implements PlatformOperation {
         @Override
         public String key() {
             return "machine-removal";
@@ -187,7 +202,7 @@ public sealed interface Operation {
     }
 
     /** Replaces the cluster's keys, with which a former machine could still reach the bricks. */
-    record RotateKeys() implements Operation {
+    record RotateKeys() implements PlatformOperation {
         @Override
         public String key() {
             return "key-rotation";
@@ -199,9 +214,14 @@ public sealed interface Operation {
         }
     }
 
-    /** Creates an application's own database in the set. */
+    /** Creates an application's own database in the platform's database. */
     record CreateDatabase(String name, String owner, String secret, List<String> extensions)
-            implements Operation {
+            implements InSet {
+        @Override
+        public String set() {
+            return Database.SET;
+        }
+
         @Override
         public String key() {
             return "database:" + name;
@@ -217,10 +237,15 @@ public sealed interface Operation {
         }
     }
 
-    /** Sets options of the set. */
-    record ConfigureSet(Map<String, String> options) implements Operation {
+    /** Sets options of the platform's database. */
+    record ConfigureSet(Map<String, String> options) implements InSet {
         /** The key of this operation. */
         public static final String KEY = "database-options";
+
+        @Override
+        public String set() {
+            return Database.SET;
+        }
 
         @Override
         public String key() {
@@ -234,7 +259,7 @@ public sealed interface Operation {
     }
 
     /** Creates the volume and its mounts. */
-    record CreateVolume(VolumeSpec spec) implements Operation {
+    record CreateVolume(VolumeSpec spec) implements PlatformOperation {
         /** The key of this operation. */
         public static final String KEY = "volume";
 
@@ -249,7 +274,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof CreateVolume it
                     && it.spec.disk().equals(spec.disk())
                     && it.mount().directory().equals(mount().directory());
@@ -268,7 +293,15 @@ public sealed interface Operation {
      * @param owners the first of these accounts that exists
      */
     record OwnDirectory(String key, String machine, String path, List<String> owners)
-            implements Operation {
+            implements PlatformOperation {
+        /** The key for the shared directory, and the prefix for each application's within it. */
+        public static final String SHARED_KEY = "files-owner";
+
+        @Override
+        public boolean dependsOn(PlatformOperation creation) {
+            return creation instanceof CreateVolume && key.startsWith(SHARED_KEY);
+        }
+
         @Override
         public String description() {
             return "give %s:%s to the account %s".formatted(machine, path, owner());
@@ -280,7 +313,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof OwnDirectory it
                     && it.path.equals(path)
                     && it.owners.equals(owners);
@@ -288,10 +321,15 @@ public sealed interface Operation {
     }
 
     /** Creates the first of the shared files, which is empty. */
-    record CreateFile(String machine, String path) implements Operation {
+    record CreateFile(String machine, String path) implements PlatformOperation {
         @Override
         public String key() {
             return "files-first";
+        }
+
+        @Override
+        public boolean dependsOn(PlatformOperation creation) {
+            return creation instanceof CreateVolume;
         }
 
         @Override
@@ -300,13 +338,13 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof CreateFile it && it.path.equals(path);
         }
     }
 
     /** Creates the destination of the backups. */
-    record CreateDestination(DestinationSpec spec) implements Operation {
+    record CreateDestination(DestinationSpec spec) implements PlatformOperation {
         @Override
         public String key() {
             return "backup-destination:" + spec.name();
@@ -323,7 +361,7 @@ public sealed interface Operation {
      *
      * @param spec the job without the options of its schedule, which may change later
      */
-    record CreateJob(JobSpec spec, ScheduleJob schedule) implements Operation {
+    record CreateJob(JobSpec spec, ScheduleJob schedule) implements PlatformOperation {
         @Override
         public String key() {
             return "backup-job:" + spec.name();
@@ -335,7 +373,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof CreateJob it && it.spec.equals(spec);
         }
 
@@ -360,7 +398,7 @@ public sealed interface Operation {
      */
     record ScheduleJob(
             String job, String every, int keep, int bandwidthKib, String source, String certificate)
-            implements Operation {
+            implements PlatformOperation {
         @Override
         public String key() {
             return "backup-schedule:" + job;
@@ -395,7 +433,7 @@ public sealed interface Operation {
      * @param targetMs the time that the administrator has asked for, or 0 for the latest state
      * @param untilMs a time such that every earlier write is restored
      */
-    record Restore(RestoreSpec spec, long targetMs, long untilMs) implements Operation {
+    record Restore(RestoreSpec spec, long targetMs, long untilMs) implements PlatformOperation {
         /** Returns the key of the restore from a job. */
         public static String key(String job) {
             return "restore:" + job;
@@ -421,7 +459,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof Restore it && it.targetMs == targetMs;
         }
     }
@@ -431,7 +469,7 @@ public sealed interface Operation {
      *
      * @param jobs those that continue in it
      */
-    record EndRebuild(String destination, List<JobSpec> jobs) implements Operation {
+    record EndRebuild(String destination, List<JobSpec> jobs) implements PlatformOperation {
         /** The key of this operation. */
         public static final String KEY = "rebuild";
 
@@ -448,7 +486,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof EndRebuild;
         }
     }
@@ -458,7 +496,7 @@ public sealed interface Operation {
      *
      * @param end this site's copy of a directory; otherwise empty
      */
-    record Share(Item item, String end) implements Operation {
+    record Share(Item item, String end) implements PlatformOperation {
         @Override
         public String key() {
             return "site-%s:%s".formatted(item.kind().label(), item.name());
@@ -472,7 +510,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof Share it && it.item.equals(item);
         }
 
@@ -483,7 +521,7 @@ public sealed interface Operation {
     }
 
     /** Orders a mirror after the mounts of the volume. */
-    record OrderMirror(String mirror) implements Operation {
+    record OrderMirror(String mirror) implements PlatformOperation {
         /** The key of this operation. */
         public static final String KEY = "site-order";
 
@@ -499,7 +537,7 @@ public sealed interface Operation {
     }
 
     /** Sets options of the site. */
-    record ConfigureSite(Map<String, String> options) implements Operation {
+    record ConfigureSite(Map<String, String> options) implements PlatformOperation {
         @Override
         public String key() {
             return "site-options";
@@ -524,7 +562,7 @@ public sealed interface Operation {
     }
 
     /** Runs an application's release command. */
-    record RunRelease(String machine, Task task) implements Operation {
+    record RunRelease(String machine, Task task) implements PlatformOperation {
         @Override
         public String key() {
             return "release:" + task.application();
@@ -536,7 +574,7 @@ public sealed interface Operation {
         }
 
         @Override
-        public boolean repeats(Operation earlier) {
+        public boolean repeats(PlatformOperation earlier) {
             return earlier instanceof RunRelease it
                     && Stream.of("command", "directory", "environment")
                             .allMatch(name -> it.task.parameter(name).equals(task.parameter(name)));
