@@ -85,7 +85,7 @@ public record Rollback(Journal start, List<Step> inverses, List<String> lasting)
     /**
      * Returns whether the unfinished change concerns a resource, whose checks are then still due.
      */
-    boolean concerns(String id) {
+    public boolean concerns(String id) {
         return inverseFor(id).isPresent();
     }
 

@@ -9,6 +9,7 @@ import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.Rollback;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
@@ -50,17 +51,15 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
      * Returns to a release, which becomes the newest. It runs no release command. An instance that
      * fails its check gets its former definition back.
      *
-     * @param number empty for the one before the newest
+     * @param number empty for the one that served before the last change
      */
     public void rollBack(Optional<Integer> number) throws IOException, InterruptedException {
         Element cib = begin();
         List<History.Release> releases = cluster.local().applications().history().of(application);
+        int wanted = number.isPresent() ? number.get() : previous(releases);
         History.Release target =
                 releases.stream()
-                        .filter(
-                                each ->
-                                        each.number()
-                                                == number.orElse(releases.getLast().number() - 1))
+                        .filter(each -> each.number() == wanted)
                         .findFirst()
                         .orElseThrow(
                                 () ->
@@ -106,6 +105,18 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
         out.accept(
                 "%s is back at release %d. The next apply deploys the platform file's version again."
                         .formatted(application, target.number()));
+    }
+
+    /** The version of an unfinished apply is no release, so the newest one has preceded it. */
+    private int previous(List<History.Release> releases) throws IOException {
+        if (releases.isEmpty()) {
+            return 0;
+        }
+        History.Release newest = releases.getLast();
+        Rollback unfinished = cluster.local().read(RunValue.ROLLBACK);
+        return newest.resources().keySet().stream().anyMatch(unfinished::concerns)
+                ? newest.number()
+                : newest.number() - 1;
     }
 
     private static boolean changesNothing(Step step, Journal journal) {

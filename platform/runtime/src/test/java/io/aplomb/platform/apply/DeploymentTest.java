@@ -286,6 +286,25 @@ class DeploymentTest {
     }
 
     @Test
+    void rollback_afterAnInterruptedApply_returnsToTheReleaseThatServedBefore() throws Exception {
+        apply(FILE, 1);
+        apply(FILE, 2);
+        String second = cluster.configuration();
+        cluster.killedAfter = cluster.log.indexOf("MAINTENANCE n1 n2-8080");
+        assertThatThrownBy(() -> apply(FILE, 3)).isInstanceOf(FakeCluster.Killed.class);
+        cluster.killedAfter = -1;
+        assertThat(cluster.configuration()).isNotEqualTo(second);
+
+        rollout().rollBack(Optional.empty());
+        assertThat(printed.getLast()).startsWith("web is back at release 2.");
+        assertThat(cluster.configuration()).isEqualTo(second);
+        assertThat(cluster.serversInMaintenance()).isEmpty();
+
+        rollout().rollBack(Optional.empty());
+        assertThat(printed.getLast()).startsWith("web is back at release 1.");
+    }
+
+    @Test
     void rollback_reachesFiveReleases_withTheSameResources() throws Exception {
         for (int version = 1; version <= 6; version++) {
             apply(FILE, version);
