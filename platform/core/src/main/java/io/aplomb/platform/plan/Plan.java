@@ -70,6 +70,11 @@ public record Plan(
         return new Plan(membership, changes, all, obstacles, notes, isPartial);
     }
 
+    Plan withNote(String note) {
+        List<String> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
+        return new Plan(membership, changes, confirmations, obstacles, all, isPartial);
+    }
+
     /** Returns all steps, in order. */
     public List<Step> steps() {
         return Stream.concat(membership.stream(), changes.stream()).toList();

@@ -42,7 +42,8 @@ public record Revisions(List<Revision> all) {
 
     /**
      * Returns a plan that also asks for confirmation if its file returns a key or a local file to a
-     * value that another author has since changed.
+     * value that another author has since changed. A new value may or may not include the change of
+     * another author, and gets a note.
      */
     public Plan guard(Plan plan, Revision next) {
         if (plan.steps().isEmpty()
@@ -54,31 +55,49 @@ public record Revisions(List<Revision> all) {
         Set<String> keys = new TreeSet<>(wanted.keySet());
         keys.addAll(values.getLast().keySet());
         Map<Integer, List<String>> undone = new TreeMap<>();
+        Map<Integer, List<String>> replaced = new TreeMap<>();
         for (String key : keys) {
-            int same = values.size() - 1;
-            while (same >= 0 && !Objects.equals(values.get(same).get(key), wanted.get(key))) {
-                same--;
-            }
-            for (int i = same + 1; same >= 0 && i < values.size(); i++) {
-                if (!Objects.equals(values.get(i).get(key), values.get(i - 1).get(key))
-                        && !all.get(i).author().equals(next.author())) {
-                    undone.computeIfAbsent(i, _ -> new ArrayList<>()).add(key);
+            List<String> history = values.stream().map(known -> known.get(key)).toList();
+            int same = history.lastIndexOf(wanted.get(key));
+            for (int i = history.size() - 1; i > Math.max(same, 0); i--) {
+                if (Objects.equals(history.get(i), history.get(i - 1))) {
+                    continue;
+                }
+                if (!all.get(i).author().equals(next.author())) {
+                    (same < 0 ? replaced : undone)
+                            .computeIfAbsent(i, _ -> new ArrayList<>())
+                            .add(key);
+                }
+                if (same < 0) {
+                    break; // a new value replaces only the last change
                 }
             }
         }
+        Plan guarded = plan;
+        if (!undone.isEmpty()) {
+            guarded =
+                    guarded.with(
+                            new Plan.Confirmation("undo", "the file undoes " + describe(undone)));
+        }
+        if (!replaced.isEmpty()) {
+            guarded =
+                    guarded.withNote(
+                            "the file replaces %s; make sure that you have edited that version"
+                                    .formatted(describe(replaced)));
+        }
+        return guarded;
+    }
+
+    private String describe(Map<Integer, List<String>> keysByRevision) {
         List<String> changes = new ArrayList<>();
-        undone.forEach(
-                (index, names) ->
+        keysByRevision.forEach(
+                (index, keys) ->
                         changes.add(
                                 "what %s applied at %s (%s)"
                                         .formatted(
                                                 all.get(index).author(),
                                                 JobReport.time(all.get(index).timeMs()),
-                                                String.join(", ", names))));
-        return changes.isEmpty()
-                ? plan
-                : plan.with(
-                        new Plan.Confirmation(
-                                "undo", "the file undoes " + String.join(", and ", changes)));
+                                                String.join(", ", keys))));
+        return String.join(", and ", changes);
     }
 }

@@ -41,6 +41,19 @@ class OlderFileTest {
     }
 
     @Test
+    void editedRelease_mayLackTheChangeOfAnotherAuthor_whichANoteNames() throws Exception {
+        platform.release("one, edited");
+        platform.apply(COLLEAGUES);
+        assertThat(platform.printed.getLast())
+                .startsWith("Note: the file replaces what bob@office:")
+                .contains("(the content of web)");
+
+        platform.release("one, edited again");
+        platform.apply(COLLEAGUES);
+        assertThat(platform.printed).noneMatch(line -> line.startsWith("Note"));
+    }
+
+    @Test
     void newerFile_andTheReturnFromOnesOwnChange_needNoConfirmation() throws Exception {
         assertThat(platform.apply(COLLEAGUES.replace("A: b", "A: c"))).isNotEmpty();
         assertThat(platform.apply(COLLEAGUES)).isNotEmpty();
