@@ -39,10 +39,30 @@ record StepRunner(
     private static final int SECRET_BYTES = 16;
 
     void run(Step step) throws IOException, InterruptedException {
-        try {
+        try (Waiting _ = new Waiting(() -> reportWaiting(step))) {
             execute(step);
         } catch (CommandFailure failed) {
             throw new IOException(failed.reason(), failed);
+        }
+    }
+
+    private void reportWaiting(Step step) {
+        switch (step) {
+            case Step.AwaitDatabase _,
+                    Step.Upload _,
+                    Step.RunBuild _,
+                    Step.CompareErrors _,
+                    Step.Watch _,
+                    Step.Define _,
+                    Step.Delete _,
+                    Step.Start _,
+                    Step.Replace _,
+                    Step.Retire _ -> {
+                // These steps report their progress, or the condition that they wait for.
+            }
+            case Step.Configure it ->
+                    progress.accept("waiting for the machines to check and load " + it.file());
+            default -> progress.accept("waiting for the machines to " + step.description());
         }
     }
 
@@ -56,16 +76,7 @@ record StepRunner(
                             cluster.sites().ensureLink(it.address().toString()));
             case Step.Unlink it -> unlink(it);
             case Step.ConfigureNetwork it -> new NetworkChange(cluster).run(it);
-            case Step.Perform it -> {
-                try (Waiting _ =
-                        new Waiting(
-                                () ->
-                                        progress.accept(
-                                                "waiting for the machines to "
-                                                        + it.description()))) {
-                    operations.perform(it.operation());
-                }
-            }
+            case Step.Perform it -> operations.perform(it.operation());
             case Step.Defer it -> {
                 cluster.local()
                         .update(RunValue.BACKLOG, known -> known.with(it.machine(), it.steps()));
@@ -132,14 +143,7 @@ record StepRunner(
                                                 .equals(step.text()))
                         .toList();
         if (!machines.isEmpty()) {
-            try (Waiting _ =
-                    new Waiting(
-                            () ->
-                                    progress.accept(
-                                            "waiting for the machines to check and load "
-                                                    + step.file()))) {
-                cluster.configure(step.file(), step.text(), machines, step.watched() ? WATCH_S : 0);
-            }
+            cluster.configure(step.file(), step.text(), machines, step.watched() ? WATCH_S : 0);
         }
     }
 
