@@ -78,6 +78,14 @@ record BalancerText(Platform platform) {
             "http-request deny deny_status 400 if { req.fhdr(host) -m found }"
                     + " !{ req.fhdr(host) -m reg '^([A-Za-z0-9_.-]{0,254}|\\[[0-9A-Fa-f:.]{2,45}\\])(:[0-9]{0,5})?$' }";
 
+    /**
+     * The rule that refuses CONNECT, and a target with a user (RFC 9110 section 4.2.4). If an
+     * application answered CONNECT with 200, the client would have a tunnel to which no rule
+     * applies. Some servers read a backslash in the user's name as the start of the path.
+     */
+    private static final String VALID_TARGET =
+            "http-request deny deny_status 400 if METH_CONNECT || { url -m reg '^[^/]+//[^/]*@' }";
+
     /** The rule of RFC 6797, for one year. Section 7.2 forbids the field in clear text. */
     private static final String HSTS =
             "http-after-response set-header Strict-Transport-Security max-age=31536000"
@@ -242,6 +250,7 @@ record BalancerText(Platform platform) {
         }
         lines.addAll(clients().lines());
         lines.add(VALID_HOST);
+        lines.add(VALID_TARGET);
         if (tls.isPresent()) {
             lines.add("http-request redirect scheme https code 308 if " + clients().usedHttp());
             lines.add(HSTS + clients().usedHttp());

@@ -220,6 +220,17 @@ class RequestRulesTest {
     }
 
     @Test
+    void tunnel_andTargetWithAUser_get400() {
+        String wide = "a.example:80";
+        assertThat(send("127.0.0.1", "CONNECT " + wide, wide, "")).startsWith("HTTP/1.1 400 Bad r");
+        assertThat(get(SHOP, "http://x\\config\\@" + SHOP + "/", ""))
+                .startsWith("HTTP/1.1 400 Bad r");
+        assertThat(get(SHOP, "http://x@" + SHOP + "/", "")).startsWith("HTTP/1.1 400");
+        assertThat(get(SHOP, "http://" + SHOP + "/@a//b@c", "")).startsWith("HTTP/1.1 200");
+        assertThat(get(SHOP, "/a?b=http://c@d", "")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
     void headers_areThoseOfTheLongestPattern_inEveryResponseOfTheApplication() {
         String policy = "content-security-policy: " + POLICY + "\r";
         assertThat(get(SHOP, "/large", "Cookie: a\r\n")).contains(" 200 ", policy, ": DENY");
