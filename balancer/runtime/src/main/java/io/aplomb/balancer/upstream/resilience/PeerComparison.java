@@ -2,6 +2,7 @@ package io.aplomb.balancer.upstream.resilience;
 
 import io.aplomb.balancer.upstream.resilience.RequestClassifier.Page;
 import io.aplomb.balancer.upstream.resilience.RequestClassifier.Request;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,10 @@ public final class PeerComparison<K> {
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Map<K, Member> members = new LinkedHashMap<>();
+
+    /** Each server's last success of a request that it had received before it went down. */
+    private final Map<K, Long> lateSuccessMs = new HashMap<>();
+
     private volatile boolean anyEjected;
 
     /** The result of an attempt. A {@code HANG} may be followed by a {@code SUCCESS}. */
@@ -88,6 +93,7 @@ public final class PeerComparison<K> {
     public synchronized void available(List<K> active, List<K> backups, long nowMs) {
         Map<K, Member> before = Map.copyOf(members);
         members.clear();
+        lateSuccessMs.values().removeIf(timeMs -> nowMs - timeMs >= IDLE_MS);
         for (boolean backup : List.of(false, true)) {
             for (K server : backup ? backups : active) {
                 Member member = before.getOrDefault(server, new Member(server, nowMs));
@@ -101,7 +107,13 @@ public final class PeerComparison<K> {
     /** Records a result, and returns whether a server was ejected or restored. */
     public synchronized boolean record(Attempt<K> attempt, Result result, long nowMs) {
         Member member = members.get(attempt.server());
-        if (member == null || member.ejection != null || attempt.startedMs() <= member.joinedMs) {
+        if (member == null || attempt.startedMs() <= member.joinedMs) {
+            if (result == Result.SUCCESS) {
+                lateSuccessMs.put(attempt.server(), nowMs);
+            }
+            return false;
+        }
+        if (member.ejection != null) {
             return false;
         }
         if (result == Result.SUCCESS) {
@@ -200,10 +212,13 @@ public final class PeerComparison<K> {
         return changed;
     }
 
-    /** Returns whether an available server has completed a request successfully after a time. */
+    /**
+     * Returns whether a server has completed a request successfully after a time. One that is
+     * unavailable must also be the last.
+     */
     public synchronized boolean hasSucceededAfter(K server, long sinceMs) {
         Member member = members.get(server);
-        return member != null && member.successMs > sinceMs;
+        return (member != null && member.successMs > sinceMs) || isLastAndAnswers(server, sinceMs);
     }
 
     /**
@@ -213,11 +228,19 @@ public final class PeerComparison<K> {
      */
     public synchronized boolean excusesCheck(K server, long sinceMs) {
         Member member = members.get(server);
-        return member != null
-                && (workingPeers(member, sinceMs).isEmpty()
-                                ? member.successMs
-                                : member.slowSuccessMs)
-                        > sinceMs;
+        if (member != null && !workingPeers(member, sinceMs).isEmpty()) {
+            return member.slowSuccessMs > sinceMs;
+        }
+        return hasSucceededAfter(server, sinceMs);
+    }
+
+    /**
+     * Returns whether a server still answers the requests from before it went down, and no other is
+     * in rotation. Its checks wait behind those requests, so they cannot bring it up in time.
+     */
+    private boolean isLastAndAnswers(K server, long sinceMs) {
+        return lateSuccessMs.getOrDefault(server, NEVER) > sinceMs
+                && inRotationWithout(members.get(server)).isEmpty();
     }
 
     /** Returns whether no request has had a result for five minutes. */

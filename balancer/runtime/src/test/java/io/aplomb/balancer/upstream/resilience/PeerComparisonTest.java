@@ -142,6 +142,31 @@ class PeerComparisonTest {
     }
 
     @Test
+    void serverThatWentDown_andAnswersItsEarlierRequests_isExcusedIfItIsTheLast() {
+        PeerComparison<String> comparison = new PeerComparison<>();
+        var queued =
+                new Attempt<>(
+                        "a",
+                        new RequestClassifier.Request(1, 1, false),
+                        Page.WORKING,
+                        false,
+                        1_000);
+        comparison.available(List.of("b"), List.of(), 5_000);
+        comparison.record(queued, Result.SUCCESS, 6_000);
+        assertThat(comparison.excusesCheck("a", 5_500)).isFalse();
+
+        comparison.available(List.of(), List.of(), 6_500);
+        assertThat(comparison.excusesCheck("a", 5_500)).isTrue();
+        assertThat(comparison.excusesCheck("b", 5_500)).isFalse();
+
+        comparison.available(List.of("a"), List.of(), 7_500);
+        assertThat(comparison.excusesCheck("a", 8_000)).isFalse();
+        comparison.record(queued, Result.SUCCESS, 9_000);
+        assertThat(comparison.excusesCheck("a", 8_000)).isTrue();
+        assertThat(comparison.hasSucceededAfter("a", 8_000)).isTrue();
+    }
+
+    @Test
     void pause_ofTwoSeconds_ejectsNothing() {
         assertHarmless(
                 backend ->
