@@ -10,6 +10,9 @@ final class NodeHistory {
      */
     private static final long ARRIVAL_MS = 10_000;
 
+    /** A shorter absence is a blackout that the cluster tolerates, and needs no new arrival. */
+    private static final long ABSENCE_MS = 1_500;
+
     /** The time for which the paths of an excluded node must be good. Each relapse doubles it. */
     private static final long MIN_HOLD_MS = 10_000;
 
@@ -22,6 +25,7 @@ final class NodeHistory {
     private static final long REJOIN_MS = 60_000;
 
     private long absentMs;
+    private long presentMs;
     private long faultyMs;
     private long returnedMs;
     private long holdMs = MIN_HOLD_MS;
@@ -29,6 +33,7 @@ final class NodeHistory {
 
     NodeHistory(long nowMs) {
         absentMs = nowMs;
+        presentMs = nowMs;
         faultyMs = nowMs;
         returnedMs = nowMs - RELAPSE_MS;
     }
@@ -47,7 +52,11 @@ final class NodeHistory {
         } else if (excluded && !isExcluded) {
             returnedMs = nowMs;
         }
-        absentMs = present ? absentMs : nowMs;
+        if (present) {
+            presentMs = nowMs;
+        } else if (nowMs - presentMs >= ABSENCE_MS || !hasArrived(nowMs)) {
+            absentMs = nowMs;
+        }
         faultyMs = present && good && excluded ? faultyMs : nowMs;
         excluded = isExcluded;
     }

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Loss is found with a cumulative sum (Page, "Continuous Inspection Schemes", 1954), which each
  * gap in the sequence numbers raises and each probe lowers. A blackout is one gap, whatever its
- * length, and a sender that pauses leaves none.
+ * length, and a sender that pauses leaves none. A path with three blackouts in a short time is
+ * lossy too.
  */
 final class PathMeter {
     /** The weight of a gap, in received probes. The sum rises above a loss of 10 %. */
@@ -24,11 +25,21 @@ final class PathMeter {
     /** The number of consecutive large probes whose loss is no coincidence. */
     private static final int LOST_LARGE_PROBES = 10;
 
+    /** A gap of this length is a blackout. Random loss of half of the probes hardly causes one. */
+    private static final long BLACKOUT_MS = 1_200;
+
+    /** The longest time between the ends of two blackouts of a link that flaps. */
+    private static final long FLAP_INTERVAL_MS = 5_000;
+
+    private static final int FLAPPING_BLACKOUTS = 3;
+
     private @Nullable PathProbe latest;
     private long arrivedMs;
     private int sum;
     private long lossSinceMs;
     private boolean lossy;
+    private int blackouts;
+    private long blackoutEndMs;
 
     /** TCP can work on a path that has never carried a large probe, if a router reduces its MSS. */
     private boolean carriedLarge;
@@ -53,6 +64,10 @@ final class PathMeter {
             return;
         }
         count(step > 1, timeoutMs, nowMs);
+        if (step > 1 && nowMs - arrivedMs >= BLACKOUT_MS) {
+            blackouts = recentBlackouts(nowMs) + 1;
+            blackoutEndMs = nowMs;
+        }
         if (carriedLarge && smallSinceLarge++ <= PathProber.SMALL_PER_LARGE) {
             largeMissingSinceMs = nowMs;
         }
@@ -69,9 +84,16 @@ final class PathMeter {
         lossy |= gap && sum >= LOSSY_SUM && nowMs - lossSinceMs >= timeoutMs;
     }
 
+    private int recentBlackouts(long nowMs) {
+        return nowMs - blackoutEndMs < FLAP_INTERVAL_MS ? blackouts : 0;
+    }
+
     PathState state(int timeoutMs, long nowMs) {
         if (latest == null || nowMs - arrivedMs >= timeoutMs) {
             return PathState.SILENT;
+        }
+        if (recentBlackouts(nowMs) >= FLAPPING_BLACKOUTS) {
+            return PathState.LOSSY;
         }
         if (nowMs - arrivedMs >= timeoutMs / 2) {
             return PathState.OVERDUE;

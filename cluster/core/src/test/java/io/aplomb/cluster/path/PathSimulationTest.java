@@ -71,6 +71,29 @@ final class PathSimulationTest {
     }
 
     @Test
+    void flappingLink_thatNodeIsExcludedUntilItEnds() {
+        forSeeds(
+                THREE,
+                (cluster, random) -> {
+                    String node = pick(random, THREE);
+                    for (int flaps = 1; flaps <= 20; flaps++) {
+                        cluster.around(node, Fault.CUT);
+                        cluster.run(1_700);
+                        cluster.faults.clear();
+                        cluster.run(1_000);
+                        if (flaps < 3) {
+                            assertThat(cluster.changes).isZero();
+                        } else if (flaps > 3) {
+                            assertThat(cluster.excluded()).containsExactly(node);
+                        }
+                    }
+                    cluster.run(20_000);
+                    assertThat(cluster.excluded()).isEmpty();
+                    assertThat(cluster.serves()).isTrue();
+                });
+    }
+
+    @Test
     void blockedPort_smallerSideIsExcluded() {
         forSeeds(
                 FIVE,
