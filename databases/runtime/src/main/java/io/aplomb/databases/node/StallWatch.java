@@ -39,6 +39,7 @@ final class StallWatch {
     private long handOverMs = NEVER;
     private long judgedMs = NEVER;
     private long firstQueryStallMs = NEVER;
+    private long stallSinceHandOverMs = NEVER;
 
     private record Stall(long startMs, long endMs) {}
 
@@ -92,6 +93,7 @@ final class StallWatch {
         }
         if (nowMs - handOverMs >= HAND_OVER_INTERVAL_MS) {
             handOverMs = nowMs;
+            stallSinceHandOverMs = nowMs;
             return due;
         }
         boolean again =
@@ -140,6 +142,20 @@ final class StallWatch {
      */
     synchronized boolean keepsVoters(long hangLimitMs, long nowMs) {
         return nowMs - firstQueryStallMs < hangLimitMs + STALL_MS;
+    }
+
+    /**
+     * Returns whether a server that has handed over has not yet worked for {@code hang-timeout}
+     * without a stall. As a voter, it would make each commit of its successor wait for its stalls.
+     *
+     * @param stalled whether it has just delayed a query of the worker
+     */
+    synchronized boolean stallsSinceHandOver(boolean stalled, long hangLimitMs, long nowMs) {
+        boolean continues = nowMs - stallSinceHandOverMs < hangLimitMs;
+        if (continues && stalled) {
+            stallSinceHandOverMs = nowMs;
+        }
+        return continues;
     }
 
     /**

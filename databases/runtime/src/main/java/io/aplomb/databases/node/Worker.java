@@ -232,9 +232,16 @@ final class Worker {
     private Observation observe() {
         long startMs = SystemClock.nowMs();
         Observation observed = verification.withFault(completion.apply(server.observe()));
-        if (SystemClock.nowMs() - startMs >= StallWatch.STALL_MS
-                && store.set().primary().equals(node.self())) {
-            stallWatch.queryStalled(hangLimitMs(), SystemClock.nowMs());
+        long nowMs = SystemClock.nowMs();
+        boolean stalled = nowMs - startMs >= StallWatch.STALL_MS;
+        if (stalled && store.set().primary().equals(node.self())) {
+            stallWatch.queryStalled(hangLimitMs(), nowMs);
+        }
+        if (stallWatch.stallsSinceHandOver(stalled, hangLimitMs(), nowMs)
+                && observed instanceof Observation.Replica
+                && store.set().phase() instanceof Phase.Serving
+                && !store.set().settings().blocksWithoutReplica()) {
+            observed = new Observation.Unavailable(STALLS);
         }
         if (stalls && observed instanceof Observation.Primary it) {
             observed = new Observation.Primary(it.position(), it.quorum(), it.attached(), STALLS);

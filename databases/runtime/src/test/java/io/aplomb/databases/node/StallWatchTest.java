@@ -53,6 +53,20 @@ class StallWatchTest {
     }
 
     @Test
+    void serverThatHasHandedOver_isNoReplica_untilItsStallsEnd() {
+        assertThat(watch.stallsSinceHandOver(true, HANG_LIMIT_MS, nowMs)).isFalse();
+        assertThat(probe(3, 3_200)).contains(SWITCH_OVER);
+
+        for (int i = 0; i < 20; i++) {
+            nowMs += 4_200;
+            assertThat(watch.stallsSinceHandOver(true, HANG_LIMIT_MS, nowMs)).isTrue();
+        }
+
+        assertThat(watch.stallsSinceHandOver(false, HANG_LIMIT_MS, nowMs + 19_000)).isTrue();
+        assertThat(watch.stallsSinceHandOver(false, HANG_LIMIT_MS, nowMs + 20_000)).isFalse();
+    }
+
+    @Test
     void probeThatOutlastsManyStalls_causesAFailoverBeforeItsEnd() {
         assertThat(probe(1, 12_000)).containsExactly(HEALTHY);
         watch.probeStarted(nowMs);
