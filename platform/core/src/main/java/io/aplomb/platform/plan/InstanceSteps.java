@@ -157,6 +157,14 @@ final class InstanceSteps {
                             .formatted(instance.id()));
         }
         if (running) {
+            if (old.port() != instance.port()
+                    && draft.desired.platform().entry().balanced()
+                    && !instance.isSingle()) {
+                draft.confirm(
+                        "pause",
+                        "%s does not answer from the restart of its last instance until the balancers have its new port"
+                                .formatted(instance.application()));
+            }
             draft.changes.add(new Step.Replace(old, instance));
             noteLastInstance(instance);
             compareErrors(instance);

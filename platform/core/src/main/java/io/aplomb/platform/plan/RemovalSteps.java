@@ -83,9 +83,31 @@ record RemovalSteps(Draft draft) {
                 !draft.lost.isEmpty()
                         || draft.initial
                                 .entry(rotation.key())
-                                .filter(each -> !each.done())
+                                .filter(each -> !each.done() && !isRemovalStillAhead())
                                 .isPresent();
         return due ? Optional.of(new Step.Perform(rotation)) : Optional.empty();
+    }
+
+    /**
+     * Returns whether an interrupted removal has removed nothing, and this plan repeats it with its
+     * rotation.
+     */
+    private boolean isRemovalStillAhead() {
+        List<String> former = formerMachines();
+        return draft.initial
+                                .entry(new PlatformOperation.RemoveMachines(former).key())
+                                .filter(entry -> !entry.done())
+                                .map(Journal.Entry::operation)
+                                .orElse(null)
+                        instanceof PlatformOperation.RemoveMachines it
+                && former.containsAll(it.names());
+    }
+
+    private List<String> formerMachines() {
+        return draft.initial.nodes().stream()
+                .map(ClusterOverview.NodeStatus::name)
+                .filter(each -> !draft.desired.platform().machines().containsKey(each))
+                .toList();
     }
 
     private List<Step> replicas(DatabaseStatus set) {
@@ -115,11 +137,7 @@ record RemovalSteps(Draft draft) {
 
     /** Adds the step for the other machines that the file no longer has, and asks about all. */
     void ofLiveMachines() {
-        List<String> former =
-                draft.initial.nodes().stream()
-                        .map(ClusterOverview.NodeStatus::name)
-                        .filter(each -> !draft.desired.platform().machines().containsKey(each))
-                        .toList();
+        List<String> former = formerMachines();
         for (String name : former) {
             draft.confirmations.add(
                     new Plan.Confirmation(

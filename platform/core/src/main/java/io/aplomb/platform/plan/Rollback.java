@@ -89,6 +89,12 @@ public record Rollback(Journal start, List<Step> inverses, List<String> lasting)
         return inverseFor(id).isPresent();
     }
 
+    /** Returns whether an unfinished change began before the platform had a replica set. */
+    boolean beganWithout(String set) {
+        return !equals(NONE)
+                && start.sets().stream().noneMatch(creation -> creation.set().equals(set));
+    }
+
     /** Returns the way back for all but some resources, which another command has since changed. */
     public Rollback without(Set<String> ids) {
         return new Rollback(

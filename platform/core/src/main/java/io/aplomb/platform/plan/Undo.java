@@ -84,7 +84,8 @@ public sealed interface Undo {
                 before.entry(operation.key()).map(Journal.Entry::operation);
         boolean hadSet =
                 operation instanceof PlatformOperation.InSet inSet
-                        && Health.set(before.snapshot(), inSet.set()).isPresent();
+                        && Health.set(before.snapshot(), inSet.set()).isPresent()
+                        && !before.unfinished().beganWithout(inSet.set());
         return switch (operation) {
             case PlatformOperation.SetParameters it when hadSet ->
                     performing(

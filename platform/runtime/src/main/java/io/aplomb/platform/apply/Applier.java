@@ -275,6 +275,9 @@ public final class Applier {
             try {
                 runner.run(step);
             } catch (IOException failed) {
+                if (step instanceof Step.Perform) {
+                    throw new IOException(failed.getMessage() + "\n" + withoutRollback(), failed);
+                }
                 // The daemon may just have finished this step for an interrupted run.
                 if (!(step instanceof Step.Change it)
                         || cluster.poll(REFRESH_LIMIT, () -> missingMember(it)).isPresent()) {
@@ -334,13 +337,14 @@ public final class Applier {
             String outcome =
                     reversible && options.rollBack()
                             ? rollBack(before, steps.get(begun - 1))
-                            : "The earlier steps stay in place. %s to continue."
-                                    .formatted(
-                                            rebuild.isPresent()
-                                                    ? "Repeat the command"
-                                                    : "Apply the file again");
+                            : withoutRollback();
             throw new IOException(failed.getMessage() + "\n" + outcome, failed);
         }
+    }
+
+    private String withoutRollback() {
+        return "The earlier steps stay in place. %s to continue."
+                .formatted(rebuild.isPresent() ? "Repeat the command" : "Apply the file again");
     }
 
     private boolean isFinal(Step step, Observed before) {

@@ -6,6 +6,7 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Backlog;
@@ -79,13 +80,15 @@ record Instances(Cluster cluster, Consumer<String> progress, boolean untried) {
             return;
         }
         boolean pending = isPending(instance);
-        boolean installed =
-                new Definitions(cluster)
-                        .find(instance.id())
-                        .equals(Optional.of(instance.definition()));
-        if (!installed) {
+        Optional<Definition> installed = new Definitions(cluster).find(instance.id());
+        if (!installed.equals(Optional.of(instance.definition()))) {
             List<String> balancers = balancers(instance);
-            drain(instance);
+            // The instance of a service keeps its name when its port changes.
+            drain(
+                    installed
+                            .map(Instance::of)
+                            .filter(old -> old.port() != instance.port())
+                            .orElse(instance));
             resume(instance, balancers, pending);
         } else if (pending) {
             // Installing the same definition would leave a process that has outdated secrets.

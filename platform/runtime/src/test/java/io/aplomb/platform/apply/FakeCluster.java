@@ -311,10 +311,14 @@ final class FakeCluster implements Cluster {
 
     private ServerStatus server(String balancer, String server, String address) {
         Long drainedMs = drainedAtMs.get(balancer + " " + server);
+        // The server for a TCP port has the name of its instance, and another address.
         boolean up =
                 instances.stream()
-                        .anyMatch(
-                                each -> each.served().address().equals(address) && isHealthy(each));
+                        .filter(
+                                each ->
+                                        each.served().address().equals(address)
+                                                || server.startsWith(each.id() + ":"))
+                        .anyMatch(this::isHealthy);
         boolean faulty =
                 instances.stream()
                         .anyMatch(

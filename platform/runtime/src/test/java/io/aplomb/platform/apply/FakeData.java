@@ -371,9 +371,10 @@ final class FakeData {
                         () -> {
                             volumes.put(name, spec);
                             fileServers.clear();
-                            Stream.concat(spec.nodes().stream(), Stream.of("w"))
-                                    .limit(3)
-                                    .forEach(fileServers::add);
+                            fileServers.addAll(spec.nodes());
+                            if (fileServers.size() == 2) {
+                                fileServers.add("w");
+                            }
                         });
             }
             Optional<VolumeSpec.Mount> missing = spec.mount().filter(_ -> mounted.isEmpty());
@@ -408,7 +409,14 @@ final class FakeData {
             assertThat(cluster.keyHolders)
                     .as("the machines that could write to the bricks")
                     .isEmpty();
-            if (!fileServers.contains(node)) {
+            if (!fileServers.contains(node) && change.isAddition()) {
+                cluster.change(
+                        "volume add " + node,
+                        () -> {
+                            fileServers.add(node);
+                            emptyBricks.add(node);
+                        });
+            } else if (!fileServers.contains(node)) {
                 requireCompleteWithout(name, change.former());
                 cluster.change(
                         "volume replace " + change.former(),

@@ -163,7 +163,13 @@ final class RunProperties {
         }
         NetworkPolicy policy = platform.cluster.network.policy().orElseThrow();
         assertThat(policy).as("%s: %s", row, error).isEqualTo(policy.protectedLike(former));
-        assertThat(error).as("%s", row).containsAnyOf("have been rolled back", "is partial");
+        // A replica set that has been removed stays away, so the platform does not work as before.
+        assertThat(error)
+                .as("%s", row)
+                .containsAnyOf(
+                        "have been rolled back",
+                        "is partial",
+                        "does not exist\nThese steps cannot be undone");
         Plan plan = platform.plan(before);
         if (error.contains("have been rolled back")) {
             assertThat(plan.steps()).as("%s: %s", row, error).isEmpty();
