@@ -19,7 +19,7 @@ final class Draft {
 
     /**
      * The cluster as it is once the lost machines have been removed. Its journal lacks the entries
-     * that the creations so far make void.
+     * of an earlier set or volume that this plan creates again.
      */
     Observed observed;
 
