@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.server.IdleConnections;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.util.HashMap;
@@ -34,9 +35,10 @@ final class Clients {
             """;
 
     /** A row of the process list. */
-    record Client(long id, String user, String host, String command) {
+    record Client(long id, String user, String host, String command, long commandAgeS) {
         static Client of(Session.Row row) {
-            return new Client(row.number("i"), row.get("u"), row.get("h"), row.get("c"));
+            return new Client(
+                    row.number("i"), row.get("u"), row.get("h"), row.get("c"), row.number("t"));
         }
 
         /** Returns whether it reads the binary log, and is not a member of the set. */
@@ -81,7 +83,7 @@ final class Clients {
     static List<Client> list(Session session) throws IOException {
         return session
                 .rows(
-                        "SELECT id AS i, user AS u, host AS h, command AS c FROM information_schema.processlist WHERE id <> CONNECTION_ID()")
+                        "SELECT id AS i, user AS u, host AS h, command AS c, IFNULL(time, 0) AS t FROM information_schema.processlist WHERE id <> CONNECTION_ID()")
                 .stream()
                 .map(Client::of)
                 .toList();
@@ -160,6 +162,25 @@ final class Clients {
         return session.holds(
                 "SELECT COUNT(*) > 0 FROM information_schema.processlist WHERE user = '%s' AND state LIKE 'Waiting for %%lock'"
                         .formatted(REPLICATION_USER));
+    }
+
+    /** See {@link MysqlServer#makeRoomForReplica}. */
+    static int closeIdle(Session session, Instance instance) throws IOException {
+        Set<Long> inTransaction = transactionAgesS(session, instance.dialect()).keySet();
+        Map<Client, Long> idleS = new HashMap<>();
+        for (Client client : list(session)) {
+            if (client.isIdle()
+                    && client.isApplication(instance.installation())
+                    && !inTransaction.contains(client.id())) {
+                idleS.put(client, client.commandAgeS());
+            }
+        }
+        List<Client> chosen =
+                IdleConnections.toClose(idleS, Long.parseLong(session.text("@@max_connections")));
+        for (Client client : chosen) {
+            kill(session, client);
+        }
+        return chosen.size();
     }
 
     /** Closes a session's connection, and rolls back its transaction. */

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A consistent copy of a primary's data into a temporary server, by mariadb-dump.
@@ -18,6 +20,8 @@ import java.util.stream.Collectors;
  * until the snapshot of the rest has been taken. Only writes to those tables wait meanwhile.
  */
 record MariadbDump(Installation installation, Upstream upstream, ScratchServer scratch) {
+    private static final Logger LOG = LoggerFactory.getLogger(MariadbDump.class);
+
     /** The time for which the statements that are writing the tables may hold up the lock. */
     private static final Duration LOCK_LIMIT = Duration.ofSeconds(30);
 
@@ -40,6 +44,32 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
     /** Copies all databases. The session on the primary is used only for queries. */
     void run(Session primary) throws IOException, InterruptedException {
         List<Table> tables = Tables.nontransactional(primary);
+        copy(tables);
+        for (Table table : tables) {
+            if (table.engine().equals("MEMORY")) {
+                keepRows(table);
+            }
+        }
+    }
+
+    /**
+     * Converts the copy of a MEMORY table to InnoDB. It would otherwise be empty after each start,
+     * and the replication would stop at the first change of an existing row.
+     */
+    private void keepRows(Table table) throws IOException {
+        try (Session target = scratch.connect()) {
+            target.execute(
+                    "SET sql_mode = ''",
+                    "ALTER TABLE %s ENGINE = InnoDB".formatted(table.quoted()));
+        } catch (IOException failed) {
+            if (Session.errorNumber(failed) <= 0) {
+                throw failed;
+            }
+            LOG.warn("the copy of {} stays a MEMORY table: {}", table, failed.getMessage());
+        }
+    }
+
+    private void copy(List<Table> tables) throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(EVERYTHING);
         if (tables.isEmpty()) {
             options.add("--single-transaction");

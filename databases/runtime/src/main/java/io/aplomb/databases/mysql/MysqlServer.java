@@ -258,6 +258,12 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public int makeRoomForReplica() throws IOException {
+        Session session = instance.session();
+        return Clients.useShare(session, 1) ? Clients.closeIdle(session, instance) : 0;
+    }
+
+    @Override
     public List<String> uncovered() throws IOException {
         try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
             return Tables.uncovered(session, environment.settings().engine());

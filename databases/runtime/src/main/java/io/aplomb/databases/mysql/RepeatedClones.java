@@ -3,8 +3,9 @@ package io.aplomb.databases.mysql;
 import java.time.Duration;
 
 /**
- * The count of the clones that have succeeded, and have not removed their cause. A replica whose
- * MEMORY table is empty, for example, fails at the same change after each of them. Not thread-safe.
+ * The count of the clones that have succeeded, and have not removed their cause. A MySQL replica
+ * whose MEMORY table is empty, for example, fails at the same change after each of them. Not
+ * thread-safe.
  */
 final class RepeatedClones {
     private static final int MAX_CLONES = 2;

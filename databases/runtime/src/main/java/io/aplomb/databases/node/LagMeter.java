@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.databases.failover.Observation;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import java.io.IOException;
 import java.util.function.LongSupplier;
@@ -12,8 +13,8 @@ import org.slf4j.LoggerFactory;
  * The measurement of a replica's lag on the primary's clock alone: the difference between the time
  * in the primary's last heartbeat row and that in the replica's. Thread-safe.
  *
- * <p>Until the primary's daemon has answered in an epoch, and if the primary is at another site,
- * the engine's value applies, which depends on the clocks of both machines.
+ * <p>Until the primary's daemon has answered in an epoch, the engine's value applies, which depends
+ * on the clocks of both machines.
  */
 final class LagMeter {
     static final long INTERVAL_MS = 2_000;
@@ -35,11 +36,15 @@ final class LagMeter {
 
     /** Asks the primary's daemon for its last heartbeat. That needs no connection to the server. */
     void sample(ReplicaSet set) {
-        if (set.isPassive() || set.primary().equals(self)) {
+        boolean standby = set.phase() instanceof Phase.Standby;
+        if (!standby && (set.isPassive() || set.primary().equals(self))) {
             return;
         }
         try {
-            ServerStatus primary = peers.status(set.primary(), set.name());
+            ServerStatus primary =
+                    standby
+                            ? peers.statusAtOtherSite(self, set.name())
+                            : peers.status(set.primary(), set.name());
             if (primary.role() == ServerStatus.Role.PRIMARY && primary.lastWriteMs() > 0) {
                 last = new Sample(set.epoch(), primary.lastWriteMs(), monotonicMs.getAsLong());
             }

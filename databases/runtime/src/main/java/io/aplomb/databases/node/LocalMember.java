@@ -75,6 +75,7 @@ final class LocalMember {
     private final Loop observer;
     private final Loop prober;
     private final Loop stallJudge;
+    private final LagMeter lag;
     private final Loop lagMeter;
     private final Loop coverageCheck;
     private final NodeEnvironment environment;
@@ -122,7 +123,7 @@ final class LocalMember {
         this.server = Engines.open(environment);
         this.contents = new ContentSessions(server::contents);
         this.load = new LoadSampler(server::activity, System::nanoTime, Thread::startVirtualThread);
-        LagMeter lag = new LagMeter(node.self(), peers, SystemClock::nowMs);
+        this.lag = new LagMeter(node.self(), peers, SystemClock::nowMs);
         CoverageCheck coverage = new CoverageCheck(server);
         this.worker =
                 new Worker(
@@ -200,7 +201,9 @@ final class LocalMember {
     }
 
     ServerStatus status() {
-        return worker.status();
+        // The observation is old while the worker waits for a primary that it cannot reach.
+        return ServerStatus.of(
+                lag.measured(store.set(), worker.observation()), environment.progress());
     }
 
     /** Returns the server's load. A server that is starting or being rebuilt is not disturbed. */

@@ -37,6 +37,10 @@ public record MemberClient(Transport transport, Transport pooled) {
                     ContentRequest.class,
                     ContentRequest.Reply.class);
 
+    /** The request for the state of the other site's primary of a set. */
+    public static final Operation<String, ServerStatus> STATUS_AT_OTHER_SITE =
+            new Operation<>("databases.status-at-other-site", String.class, ServerStatus.class);
+
     static final Operation<ContentRequest, ContentRequest.Reply> READ =
             new Operation<>("databases.read", ContentRequest.class, ContentRequest.Reply.class);
     static final Operation<String, ServerStatus> STATUS =
@@ -136,6 +140,11 @@ public record MemberClient(Transport transport, Transport pooled) {
     /** Like {@link #read}, for the primary that a node of a standby set follows. */
     ContentRequest.Reply readAtOtherSite(String node, ContentRequest request) throws IOException {
         return pooled.call(node, READ_AT_OTHER_SITE, request);
+    }
+
+    /** Like {@link #status}, for the primary that a node of a standby set follows. */
+    ServerStatus statusAtOtherSite(String node, String set) throws IOException {
+        return transport.call(node, STATUS_AT_OTHER_SITE, set);
     }
 
     /** Returns the live state of a node's server. */

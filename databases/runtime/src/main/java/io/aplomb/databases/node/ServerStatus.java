@@ -11,13 +11,20 @@ import io.aplomb.databases.model.Position;
  * @param progress a description of the long work that is in progress, or empty
  * @param sequence see {@link Position#sequence}; -1 if unknown
  * @param lastWriteMs see {@link Position#lastWriteMs}
+ * @param promotable whether it is a replica, and nothing prevents its promotion
  */
 public record ServerStatus(
-        Role role, String position, long lagMs, String progress, long sequence, long lastWriteMs) {
+        Role role,
+        String position,
+        long lagMs,
+        String progress,
+        long sequence,
+        long lastWriteMs,
+        boolean promotable) {
 
     /** The state of a server that has not answered. */
     public static final ServerStatus UNKNOWN =
-            new ServerStatus(Role.UNAVAILABLE, "", -1, "", -1, 0);
+            new ServerStatus(Role.UNAVAILABLE, "", -1, "", -1, 0, false);
 
     /** The role that the server itself reports. */
     public enum Role {
@@ -29,9 +36,10 @@ public record ServerStatus(
 
     static ServerStatus of(Observation observation, String progress) {
         return switch (observation) {
-            case Observation.Stopped _ -> new ServerStatus(Role.STOPPED, "", -1, progress, -1, 0);
+            case Observation.Stopped _ ->
+                    new ServerStatus(Role.STOPPED, "", -1, progress, -1, 0, false);
             case Observation.Unavailable _ ->
-                    new ServerStatus(Role.UNAVAILABLE, "", -1, progress, -1, 0);
+                    new ServerStatus(Role.UNAVAILABLE, "", -1, progress, -1, 0, false);
             case Observation.Primary it ->
                     new ServerStatus(
                             Role.PRIMARY,
@@ -39,7 +47,8 @@ public record ServerStatus(
                             0,
                             progress,
                             it.position().sequence(),
-                            it.position().lastWriteMs());
+                            it.position().lastWriteMs(),
+                            false);
             case Observation.Replica it ->
                     new ServerStatus(
                             Role.REPLICA,
@@ -47,7 +56,8 @@ public record ServerStatus(
                             it.lagMs(),
                             progress,
                             it.received().sequence(),
-                            it.received().lastWriteMs());
+                            it.received().lastWriteMs(),
+                            !it.preventsPromotion());
         };
     }
 }

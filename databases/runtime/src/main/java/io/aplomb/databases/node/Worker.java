@@ -46,7 +46,7 @@ final class Worker {
     private static final long RESTING_MS = 1_000;
 
     private static final long SETTLING_MS = 10_000;
-    private static final long LOG_ADJUSTMENT_MS = 2_000;
+    private static final long MAINTENANCE_MS = 2_000;
 
     private static final Duration DEFECT_PAUSE = Duration.ofSeconds(1);
 
@@ -101,7 +101,7 @@ final class Worker {
     /** Whether an earlier commit of this node may still take effect. */
     private boolean uncertain = true;
 
-    private long logAdjustedMs = SystemClock.nowMs();
+    private long maintainedMs = SystemClock.nowMs();
 
     /** The thread and the term of the step on the server that is running. Guarded by this. */
     private @Nullable Thread busyThread;
@@ -204,7 +204,7 @@ final class Worker {
             boolean stalled = stalledAtStep == steps.get();
             Step step = planner.next(set, observed, stalled, SystemClock.nowMs());
             if (step instanceof Step.Wait && isSteady(observed)) {
-                adjustRetainedLog(set);
+                maintain(set, observed);
                 if (Verifier.hasPrimary(set)) {
                     verification.commitEvents(set);
                 }
@@ -318,18 +318,37 @@ final class Worker {
     }
 
     /**
-     * Adjusts the limit only while the set has a primary, so that no election waits for the query.
+     * Keeps room on the disk, and among the connections. It acts only while the set has a primary,
+     * so that no election waits for the queries.
      */
-    private void adjustRetainedLog(ReplicaSet set) {
-        if (Verifier.hasPrimary(set) && SystemClock.nowMs() - logAdjustedMs >= LOG_ADJUSTMENT_MS) {
-            logAdjustedMs = SystemClock.nowMs();
-            try {
-                server.adjustRetainedLog();
-            } catch (IOException failed) {
-                LOG.debug(
-                        "{}: cannot adjust the retained log: {}", set.name(), failed.getMessage());
-            }
+    private void maintain(ReplicaSet set, Observation observed) {
+        if (!Verifier.hasPrimary(set) || SystemClock.nowMs() - maintainedMs < MAINTENANCE_MS) {
+            return;
         }
+        maintainedMs = SystemClock.nowMs();
+        try {
+            if (observed instanceof Observation.Primary it && awaitsReplica(set, it)) {
+                int closed = server.makeRoomForReplica();
+                if (closed > 0) {
+                    LOG.warn(
+                            "{}: closed {} idle connection(s), so that a replica can connect",
+                            set.name(),
+                            closed);
+                }
+            }
+            server.adjustRetainedLog();
+        } catch (IOException failed) {
+            LOG.debug("{}: cannot maintain the server: {}", set.name(), failed.getMessage());
+        }
+    }
+
+    private static boolean awaitsReplica(ReplicaSet set, Observation.Primary primary) {
+        return !primary.attached().containsAll(set.settings().remoteServers().keySet())
+                || set.members().stream()
+                        .anyMatch(
+                                member ->
+                                        member.state() == Member.State.JOINING
+                                                && !member.node().equals(set.primary()));
     }
 
     private void updateLogin(ReplicaSet set, Observation observed) throws InterruptedException {
@@ -555,10 +574,6 @@ final class Worker {
 
     Observation observation() {
         return observation;
-    }
-
-    ServerStatus status() {
-        return ServerStatus.of(observation, environment.progress());
     }
 
     /** Cancels the step and ends the loop. Returns whether its thread has ended in time. */

@@ -231,6 +231,17 @@ public interface DatabaseServer extends AutoCloseable {
     /** Adapts the {@link RetainedLog} to the copies that are being made, and to the free space. */
     default void adjustRetainedLog() throws IOException {}
 
+    /**
+     * Closes some idle connections of the applications if these have all that the primary allows,
+     * so that a replica can connect. See {@link IdleConnections}. PostgreSQL has a separate limit
+     * for replicas, and Galera a separate port.
+     *
+     * @return the number of connections that it has closed
+     */
+    default int makeRoomForReplica() throws IOException {
+        return 0;
+    }
+
     /** Fails unless the server accepts some parameters. It changes nothing, and is thread-safe. */
     default void checkParameters(Map<String, String> values)
             throws IOException, InterruptedException {}

@@ -14,6 +14,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.IdleConnections;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.host.time.Poll;
@@ -27,17 +28,27 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * A Valkey or Redis server. Replication is asynchronous, so only the heartbeat waits for the {@link
  * Quorum}: a voter is a replica that is at most some seconds behind.
  */
 public final class ValkeyServer implements DatabaseServer {
+    /**
+     * A line of CLIENT LIST for a client of an application that is neither blocked nor in MULTI.
+     */
+    private static final Pattern IDLE_CLIENT =
+            Pattern.compile(
+                    "(?m)^id=(\\d+) .* idle=(\\d+) flags=N .* user=%s "
+                            .formatted(Instance.APPLICATION));
+
     private final Environment environment;
     private final Instance instance;
 
@@ -351,6 +362,26 @@ public final class ValkeyServer implements DatabaseServer {
                             DiskSpace.roomBytes(instance.data().path()))) {
                 connection.call("BGREWRITEAOF");
             }
+        }
+    }
+
+    @Override
+    public int makeRoomForReplica() throws IOException {
+        try (ValkeyConnection connection = instance.connect()) {
+            Info info = connection.info();
+            if (info.number("connected_clients") < info.number("maxclients")) {
+                return 0;
+            }
+            Map<String, Long> idleS = new HashMap<>();
+            IDLE_CLIENT
+                    .matcher(connection.call("CLIENT", "LIST", "TYPE", "normal").getFirst())
+                    .results()
+                    .forEach(client -> idleS.put(client.group(1), Long.valueOf(client.group(2))));
+            List<String> chosen = IdleConnections.toClose(idleS, info.number("maxclients"));
+            for (String id : chosen) {
+                connection.call("CLIENT", "KILL", "ID", id);
+            }
+            return chosen.size();
         }
     }
 

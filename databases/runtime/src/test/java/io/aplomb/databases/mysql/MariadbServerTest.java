@@ -8,6 +8,7 @@ import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
+import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
 import io.aplomb.host.time.Poll;
 import io.aplomb.testkit.Polling;
@@ -125,6 +126,61 @@ final class MariadbServerTest extends EngineScenarios {
                         each,
                         "SELECT COUNT(*) FROM information_schema.tables WHERE table_name = 'search'",
                         "0");
+            }
+        }
+    }
+
+    @Test
+    void aMemoryTableThatIsUpdatedCostsOneClone_andThenKeepsItsRows() throws Exception {
+        TestNode replica = replicas().getLast();
+        String hits = "SELECT SUM(hits) FROM app.visits";
+        int clones = replica.clones();
+        try (Session client = primary().client()) {
+            client.execute(
+                    "CREATE TABLE app.visits (id INT PRIMARY KEY, hits INT) ENGINE = MEMORY",
+                    "INSERT INTO app.visits VALUES (1, 0)");
+            for (int restarts = 0; restarts < 2; restarts++) {
+                awaitValue(replica, hits, Integer.toString(restarts));
+                replica.server().stop();
+                client.execute("UPDATE app.visits SET hits = hits + 1");
+                follow(replica, false);
+                awaitReceived(replica);
+                follow(replica, false);
+            }
+            awaitValue(replica, hits, "2");
+            assertThat(replica.clones()).isEqualTo(clones + 1);
+            client.execute("DROP TABLE app.visits");
+        }
+    }
+
+    @Test
+    void aReplicaAttachesAlthoughAnApplicationHasLeakedAllConnections() throws Exception {
+        DatabaseServer server = primary().server();
+        TestNode replica = replicas().getLast();
+        List<Session> leaked = new ArrayList<>();
+        assertThat(server.makeRoomForReplica()).isZero();
+        replica.server().freeze();
+        try (Session administrator = primary().administrator();
+                Session working = primary().client()) {
+            working.execute("BEGIN", "INSERT INTO app.t VALUES (-21)");
+            try {
+                administrator.execute("SET GLOBAL max_connections = 20");
+                assertThatThrownBy(
+                                () -> {
+                                    for (int i = 0; i < 20; i++) {
+                                        leaked.add(primary().client());
+                                    }
+                                })
+                        .hasMessageContaining("Too many connections");
+                assertThat(server.makeRoomForReplica()).as("while they are in use").isZero();
+
+                Polling.await(
+                        "the idle connections", () -> server.makeRoomForReplica() > 0, () -> "");
+                follow(replica, true);
+                working.execute("COMMIT");
+            } finally {
+                administrator.execute("SET GLOBAL max_connections = 151");
+                leaked.forEach(Session::close);
             }
         }
     }

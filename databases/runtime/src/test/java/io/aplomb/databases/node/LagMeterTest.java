@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
@@ -30,7 +31,8 @@ class LagMeterTest {
                                                     0,
                                                     "",
                                                     1,
-                                                    PRIMARY_MS))),
+                                                    PRIMARY_MS,
+                                                    false))),
                     () -> nowMs);
 
     private long lagMs(ReplicaSet state, long lastWriteMs, long byOwnClockMs) {
@@ -53,6 +55,14 @@ class LagMeterTest {
         assertThat(lagMs(set, PRIMARY_MS, 0)).isEqualTo(20_000);
         meter.sample(set);
         assertThat(lagMs(set, PRIMARY_MS, 20_000)).isZero();
+    }
+
+    @Test
+    void lag_atAnotherSite_doesNotDependOnThatSitesClock() {
+        ReplicaSet standby = set.with(new Phase.Standby(1));
+        meter.sample(standby);
+
+        assertThat(lagMs(standby, PRIMARY_MS, 30_000)).isZero();
     }
 
     @Test

@@ -27,6 +27,7 @@ import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.time.Poll;
 import io.aplomb.testkit.Executables;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
@@ -396,7 +397,7 @@ final class ValkeyServerTest {
     }
 
     @Test
-    void server_atMaxclients_isStillObservedAndProbed() throws Exception {
+    void server_atMaxclients_isStillObservedAndProbed_andMakesRoom() throws Exception {
         assertThat(((Observation.Primary) first.observe()).problem()).isEmpty();
         List<ValkeyConnection> leaked = new ArrayList<>();
         try (ValkeyConnection administrator = new Instance(node("n1")).connect()) {
@@ -413,6 +414,11 @@ final class ValkeyServerTest {
             assertThat(((Observation.Primary) first.observe()).problem()).contains("maxclients");
             second.stop();
             assertThat(first.probe(LIMIT, Duration.ofMillis(50))).isEqualTo(Health.UNACKNOWLEDGED);
+
+            administrator.call("CONFIG", "SET", "maxclients", 28);
+            Polling.await("the idle connections", () -> first.makeRoomForReplica() > 0, () -> "");
+            connect("n1", "first").close();
+            assertThat(first.makeRoomForReplica()).as("below the limit").isZero();
         } finally {
             for (ValkeyConnection each : leaked) {
                 each.close();

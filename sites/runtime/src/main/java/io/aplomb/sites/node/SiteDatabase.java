@@ -134,6 +134,9 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
                                                 verified.problem(each.member().node(), set)
                                                         .isEmpty())
                                 .thenComparingLong(each -> each.server().sequence())
+                                // A server that may have lost rows receives no log before its
+                                // clone, so it is never ahead.
+                                .thenComparing(each -> each.server().promotable())
                                 .thenComparingInt(each -> each.member().tags().priority()));
     }
 
@@ -166,7 +169,7 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
             return new SiteCopy(kind, set.name(), -1, "no server that is online has a copy");
         }
         Member member = best.get().member();
-        long lastWriteMs = best.get().server().lastWriteMs();
+        ServerStatus server = best.get().server();
         boolean attached =
                 set.phase() instanceof Phase.Standby
                         && (member.state() == Member.State.STREAMING
@@ -178,7 +181,7 @@ public record SiteDatabase(SetStore store, MemberClient servers) {
         return new SiteCopy(
                 kind,
                 set.name(),
-                lastWriteMs == 0 ? -1 : Math.max(0, System.currentTimeMillis() - lastWriteMs),
+                server.lastWriteMs() == 0 ? -1 : server.lagMs(),
                 problem.isEmpty() ? "" : member.node() + ": " + problem);
     }
 }

@@ -9,6 +9,7 @@ import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.NodeView;
 import io.aplomb.cluster.node.SecretStore;
+import io.aplomb.databases.node.ServerStatus;
 import io.aplomb.databases.verify.ContentRequest;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
@@ -67,7 +68,7 @@ public final class SiteMember {
     private final LeaseClock leaseClock; // guarded by itself
     private final TextCopies texts = new TextCopies();
     private final ForeignConnection toPeer;
-    private final ForeignConnection forVerification;
+    private final ForeignConnection forDatabases;
     private final ForeignConnection toArbitrator;
     private final Loop exchange;
     private final Loop arbitration;
@@ -104,7 +105,7 @@ public final class SiteMember {
         this.stepSinceMs = startedAtMs;
         this.copies = new Timed<>(List.of(), startedAtMs, clock);
         this.toPeer = new ForeignConnection(environment, node.self());
-        this.forVerification = new ForeignConnection(environment, node.self());
+        this.forDatabases = new ForeignConnection(environment, node.self());
         this.toArbitrator = new ForeignConnection(environment, node.self());
         this.exchange = environment.loop("site-exchange", this::exchange, this::pauseMs);
         this.arbitration = environment.loop("site-arbitration", this::arbitrate, () -> PAUSE_MS);
@@ -148,7 +149,7 @@ public final class SiteMember {
     void stop() throws IOException {
         loops.forEach(Loop::stop);
         toPeer.close();
-        forVerification.close();
+        forDatabases.close();
         toArbitrator.close();
     }
 
@@ -349,8 +350,15 @@ public final class SiteMember {
 
     /** Passes a request of a verification on to the other site, through a lasting connection. */
     ContentRequest.Reply readAtPeer(ContentRequest request) throws IOException {
-        synchronized (forVerification) {
-            return forVerification.call(peerMachines(store.pairing()), Sites.READ, request);
+        synchronized (forDatabases) {
+            return forDatabases.call(peerMachines(store.pairing()), Sites.READ, request);
+        }
+    }
+
+    /** Returns the state of the other site's primary of a set. */
+    ServerStatus statusAtPeer(String set) throws IOException {
+        synchronized (forDatabases) {
+            return forDatabases.call(peerMachines(store.pairing()), Sites.PRIMARY_STATUS, set);
         }
     }
 

@@ -14,6 +14,7 @@ import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.admin.SwitchoverCheck;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.MemberClient;
+import io.aplomb.databases.node.ServerStatus;
 import io.aplomb.databases.verify.ContentRequest;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Call;
@@ -81,6 +82,10 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     static final Operation<ContentRequest, ContentRequest.Reply> READ =
             new Operation<>(
                     "site-link.read-database", ContentRequest.class, ContentRequest.Reply.class);
+
+    /** The standby site's request for the state of a primary, with which it measures its lag. */
+    static final Operation<String, ServerStatus> PRIMARY_STATUS =
+            new Operation<>("site-link.primary-status", String.class, ServerStatus.class);
 
     static final Operation<SiteReport, SiteReport> EXCHANGE =
             new Operation<>("site-link.exchange", SiteReport.class, SiteReport.class);
@@ -249,6 +254,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         operations
                 .on(FINGERPRINT, _ -> environment.fingerprint())
                 .on(MemberClient.READ_AT_OTHER_SITE, request -> member().readAtPeer(request))
+                .on(MemberClient.STATUS_AT_OTHER_SITE, set -> member().statusAtPeer(set))
                 .on(LEASE, epoch -> member().remainingLeaseMs(epoch))
                 .on(CONFIRMED, _ -> new SiteGate(attachment().node(), state).isConfirmedAndLeased())
                 .on(
@@ -305,6 +311,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                 .on(OUTAGES, _ -> outages())
                 .on(TEXT, this::text)
                 .on(READ, this::read)
+                .on(PRIMARY_STATUS, this::primaryStatus)
                 .handle(request);
     }
 
@@ -368,14 +375,22 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     }
 
     private ContentRequest.Reply read(ContentRequest request) throws IOException {
-        SiteDatabase database =
-                member().items(new SiteStore(attachment().node()).pairing())
-                        .databases()
-                        .get(request.set());
-        if (database == null || !database.isServing()) {
-            throw new IOException("%s has no primary there".formatted(request.set()));
-        }
+        SiteDatabase database = serving(request.set());
         return database.servers().read(database.store().set().primary(), request);
+    }
+
+    private ServerStatus primaryStatus(String set) throws IOException {
+        SiteDatabase database = serving(set);
+        return database.servers().status(database.store().set().primary(), set);
+    }
+
+    private SiteDatabase serving(String set) throws IOException {
+        SiteDatabase database =
+                member().items(new SiteStore(attachment().node()).pairing()).databases().get(set);
+        if (database == null || !database.isServing()) {
+            throw new IOException("%s has no primary there".formatted(set));
+        }
+        return database;
     }
 
     private String text(Item item) throws IOException {

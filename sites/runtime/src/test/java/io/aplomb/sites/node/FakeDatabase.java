@@ -81,9 +81,9 @@ final class FakeDatabase {
                     boolean overstates =
                             pair.planted == PlantedFault.REPLICA_OVERSTATES_ITS_POSITION;
                     long sequence = (overstates ? pair.other(site) : site).rows.cardinality();
-                    // The lag is measured on the system's clock. This time makes it 0.
+
                     return new ServerStatus(
-                            ServerStatus.Role.REPLICA, "", 0, "", sequence, Long.MAX_VALUE);
+                            ServerStatus.Role.REPLICA, "", 0, "", sequence, 1, true);
                 });
     }
 
