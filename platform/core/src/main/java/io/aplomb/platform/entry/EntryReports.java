@@ -79,6 +79,14 @@ public record EntryReports(Map<String, Map<String, EntryState>> byObserver) {
                         .anyMatch(other -> isReached(other) && !faulty.contains(other));
     }
 
+    /**
+     * Returns whether an observer has found that a machine reaches no instance, while another does.
+     */
+    public boolean reachesNoInstance(String machine) {
+        return byObserver.values().stream()
+                .anyMatch(report -> report.get(machine) == EntryState.NO_INSTANCE);
+    }
+
     private boolean isReached(String machine) {
         return byObserver.values().stream()
                 .anyMatch(report -> report.get(machine) == EntryState.SERVES);

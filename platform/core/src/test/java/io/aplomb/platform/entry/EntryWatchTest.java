@@ -103,6 +103,7 @@ class EntryWatchTest {
         assertThat(agreed.hasBetterMachine("a", both)).isTrue();
         assertThat(agreed.hasBetterMachine("a", Set.of("a"))).isFalse();
         assertThat(agreed.hasBetterMachine("b", both)).isFalse();
+        assertThat(agreed.reachesNoInstance("a")).isFalse();
 
         assertThat(new EntryReports(Map.of("b", Map.of("a", SERVES), "w", onlyA)).faults())
                 .isEmpty();

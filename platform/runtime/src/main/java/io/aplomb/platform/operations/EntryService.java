@@ -172,7 +172,9 @@ public final class EntryService implements DaemonService {
         }
         hasBetterMachine = !yields && reports.hasBetterMachine(node.self(), candidates);
         String fault = reports.faults().get(node.self());
-        if (hasBetterMachine && nowMs - bestUntilMs >= YIELD_DELAY_MS) {
+        // The observer of a missing instance has already compared the entries in each round.
+        long delayMs = reports.reachesNoInstance(node.self()) ? 0 : YIELD_DELAY_MS;
+        if (hasBetterMachine && nowMs - bestUntilMs >= delayMs) {
             LOG.warn("this machine yields the entry address, because {}", fault);
             publish(node, ProxyStatus.YIELD_ATTRIBUTE, "true");
         } else if (yields && fault == null) {
