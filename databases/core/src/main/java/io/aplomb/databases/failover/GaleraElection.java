@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * server stops and reports its recovered position, and stays stopped until the next epoch. Once all
  * of {@link Component#nodes} have done so, no primary component can exist or form again, and a new
  * one is bootstrapped from the highest position.
+ *
+ * <p>Galera can also dissolve the component while it excludes a lost machine. That machine is then
+ * not awaited: it has lost its lease, and the writer has every acknowledged write.
  */
 final class GaleraElection implements Candidates {
     /** Time for which a server of a higher rank is awaited. */
@@ -109,13 +112,31 @@ final class GaleraElection implements Candidates {
     /** Returns the set with a new primary component, or unchanged if the election has to wait. */
     ReplicaSet decided() {
         if (phase.cause() == Phase.Cause.FORCED && canBootstrap(set.member(phase.preferred()))) {
-            return forced(phase.preferred());
+            return forced(phase.preferred(), Kind.FORCED_FAILOVER);
+        }
+        if (needsOnlyTheWriter() && !isHeldOff(Kind.BOOTSTRAP)) {
+            return forced(set.primary(), Kind.BOOTSTRAP);
         }
         return safeNodes()
                 .filter(_ -> !isHeldOff(Kind.BOOTSTRAP))
                 .max(preference())
                 .map(winner -> elected(winner.node()))
                 .orElse(set);
+    }
+
+    /**
+     * Returns whether the writer has outlived the machines of all servers that have not reported.
+     */
+    private boolean needsOnlyTheWriter() {
+        String writer = set.primary();
+        return phase.restartable()
+                && component.writers().equals(Set.of(writer))
+                && canBootstrap(set.member(writer))
+                && !isBehindLastBootstrap(writer)
+                && ahead(writer).isEmpty()
+                && !unreported().isEmpty()
+                && unreported().stream()
+                        .allMatch(node -> set.member(node).state() == State.OFFLINE);
     }
 
     private ReplicaSet elected(String winner) {
@@ -125,11 +146,11 @@ final class GaleraElection implements Candidates {
     }
 
     /**
-     * Returns the set after a forced failover to the winner. Any server that is not known to be at
-     * or before the winner's position is copied again. The other site may also be ahead, so the
-     * GTIDs after that position must not be used again.
+     * Returns the set after a bootstrap that does not wait for all servers. Any server that is not
+     * known to be at or before the winner's position is copied again. The other site may also be
+     * ahead, so the GTIDs after that position must not be used again.
      */
-    private ReplicaSet forced(String winner) {
+    private ReplicaSet forced(String winner, Kind kind) {
         Set<String> diverged = new TreeSet<>(component.diverged());
         for (Member each : set.members()) {
             // A new domain makes every server copy the data, also one whose own is not the set's.
@@ -139,9 +160,7 @@ final class GaleraElection implements Candidates {
                 diverged.add(each.node());
             }
         }
-        ReplicaSet next =
-                bootstrapped(
-                        set.with(component.withDiverged(diverged)), winner, Kind.FORCED_FAILOVER);
+        ReplicaSet next = bootstrapped(set.with(component.withDiverged(diverged)), winner, kind);
         return component.domain().isLogged() ? GaleraSiteTransitions.inNewDomain(next) : next;
     }
 

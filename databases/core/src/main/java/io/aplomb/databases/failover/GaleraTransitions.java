@@ -60,6 +60,14 @@ final class GaleraTransitions {
                     common.with(known.withNodes(Sets.with(known.nodes(), it.node())));
             case Change.Diverged it ->
                     common.with(known.withDiverged(Sets.without(known.diverged(), it.node())));
+            case Change.PrimaryFailed _ when effective && set.phase() instanceof Phase.Serving ->
+                    Transitions.restartable(
+                            common,
+                            known.nodes().stream()
+                                    .anyMatch(node -> set.member(node).state() == State.OFFLINE));
+            // After a power failure, the other machines are probably about to return too.
+            case Change.Started it when it.node().equals(set.primary()) ->
+                    Transitions.restartable(common, false);
             case Change.Frozen it when effective -> frozen(set, it);
             case Change.HandedOver _
                     when set.phase() instanceof Phase.SwitchingOver it

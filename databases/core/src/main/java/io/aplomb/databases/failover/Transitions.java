@@ -59,7 +59,7 @@ public final class Transitions {
                     set.withEvent(nowMs, Kind.DIVERGED, it.node(), it.description());
             case Change.PrimaryFailed it ->
                     it.epoch() == set.epoch() ? primaryLost(set, it.reason(), nowMs) : set;
-            case Change.Restartable it -> it.epoch() == set.epoch() ? restartable(set) : set;
+            case Change.Restartable it -> it.epoch() == set.epoch() ? restartable(set, true) : set;
             case Change.Frozen it -> it.epoch() == set.epoch() ? frozen(set, it) : set;
             case Change.SetVoters it -> it.epoch() == set.epoch() ? voters(set, it, nowMs) : set;
             case Change.Opened it -> it.epoch() == set.epoch() ? opened(set, nowMs) : set;
@@ -172,11 +172,11 @@ public final class Transitions {
         return set.with(new Voters(kept, voters.synchronous() && !kept.isEmpty(), voters.floor()));
     }
 
-    private static ReplicaSet restartable(ReplicaSet set) {
+    static ReplicaSet restartable(ReplicaSet set, boolean restartable) {
         return set.phase() instanceof Phase.Electing it
                 ? set.with(
                         new Phase.Electing(
-                                it.cause(), it.reason(), it.preferred(), it.frozen(), true))
+                                it.cause(), it.reason(), it.preferred(), it.frozen(), restartable))
                 : set;
     }
 

@@ -312,6 +312,10 @@ final class GaleraSimulation {
                 || nodes.stream().noneMatch(Node::isSynced)) {
             return false;
         }
+        if (seen.component().diverged().contains(node.name)) {
+            node.disk.clear();
+            node.inFlight = new Change.Diverged(node.name, "its data was set aside");
+        }
         assertThat(
                         node.disk.size() <= group.history.size()
                                 && group.history.subList(0, node.disk.size()).equals(node.disk))

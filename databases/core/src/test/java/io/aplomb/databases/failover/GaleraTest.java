@@ -239,6 +239,35 @@ class GaleraTest {
     }
 
     @Test
+    void machineThatWasLostBeforeTheWriterFailed_isNotAwaited() throws RefusedException {
+        sessions.remove("c");
+        apply(new Change.Advance());
+        apply(new Change.PrimaryFailed(1, "its server has left the primary component"));
+        report("a", 7);
+        assertThat(set.phase())
+                .as("while b may be in a component")
+                .isInstanceOf(Phase.Electing.class);
+
+        report("b", 7);
+
+        assertThat(set.phase()).isInstanceOf(Phase.Promoting.class);
+        assertThat(set.primary()).isEqualTo("a");
+        assertThat(set.component().diverged()).containsExactly("c");
+    }
+
+    @Test
+    void lostMachine_isAwaited_afterTheWritersDaemonHasStartedAgain() throws RefusedException {
+        sessions.remove("c");
+        apply(new Change.Advance());
+        apply(new Change.PrimaryFailed(1, "its server has exited"));
+        apply(new Change.Started("a", set.member("a").status().session()));
+        report("a", 7);
+        report("b", 7);
+
+        assertThat(set.phase()).isInstanceOf(Phase.Electing.class);
+    }
+
+    @Test
     void runningServerThatIsMissingFromAView_isStillAwaited() throws RefusedException {
         apply(view("a", "b"));
         report("a", 7);
