@@ -1,8 +1,10 @@
 package io.aplomb.platform.drill.run;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,13 +15,16 @@ final class ConnectionLeak implements AutoCloseable {
     /** Above the default limit of every engine; Valkey's is 10,000. */
     private static final int MAX_CONNECTIONS = 12_000;
 
-    /** The way to connect to one server. */
+    /** One after the other, the logins to Valkey take over a minute on a busy computer. */
+    private static final int THREADS = 16;
+
+    /** The way to connect to one server. It must be thread-safe. */
     interface Opener {
         AutoCloseable open() throws IOException;
     }
 
     private final Opener opener;
-    private final List<AutoCloseable> connections = new ArrayList<>();
+    private final Queue<AutoCloseable> connections = new LinkedBlockingQueue<>();
 
     ConnectionLeak(Opener opener) {
         this.opener = opener;
@@ -27,12 +32,29 @@ final class ConnectionLeak implements AutoCloseable {
 
     /** Opens connections until the server refuses one. */
     void exhaust() {
-        try {
-            while (connections.size() < MAX_CONNECTIONS) {
-                connections.add(opener.open());
+        if (open()) {
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                for (int i = 0; i < THREADS; i++) {
+                    threads.execute(this::openAll);
+                }
             }
+        }
+    }
+
+    private void openAll() {
+        boolean accepted = true;
+        while (accepted && connections.size() < MAX_CONNECTIONS) {
+            accepted = open();
+        }
+    }
+
+    private boolean open() {
+        try {
+            connections.add(opener.open());
+            return true;
         } catch (IOException refused) {
             LOG.debug("after {} connections: {}", connections.size(), refused.getMessage());
+            return false;
         }
     }
 
