@@ -27,6 +27,20 @@ enter_work_directory() {
   trap 'exit 130' INT TERM HUP
 }
 
+# install_engine ENGINE ARGUMENT...: for MySQL, runs the script again in a mount namespace whose /usr has the programs of install-mysql.
+# A machine then keeps them when its disk is replaced. Through a link, the server would look for its plugins in /usr.
+install_engine() {
+  [ "$1" = mysql ] && [ -z "${MYSQL_LAYER:-}" ] || return 0
+  local mysql=/var/cache/aplomb-tests/mysql-8.4 program
+  [ -x $mysql/bin/mysqld ] || fail "run tests/soak/install-mysql first"
+  export MYSQL_LAYER=$mysql/layer
+  mkdir -p $MYSQL_LAYER/sbin
+  for program in "$mysql"/bin/mysql*; do
+    printf '#!/bin/sh\nexec %s "$@"\n' "$program" | install -m 755 /dev/stdin "$MYSQL_LAYER/sbin/${program##*/}"
+  done
+  exec unshare --mount sh -c 'mount -t overlay overlay -o "lowerdir=$MYSQL_LAYER:/usr" /usr && exec "$@"' sh "$0" "${@:2}"
+}
+
 # lab_up ENGINE [SCRIPT]: builds the lab. SCRIPT is for sed, and edits the platform file.
 lab_up() {
   enter_work_directory
