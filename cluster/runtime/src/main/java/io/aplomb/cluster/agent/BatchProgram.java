@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,26 +79,31 @@ public final class BatchProgram {
      */
     public void start(SecretSource secrets, Duration limit, Runnable onExit)
             throws IOException, InterruptedException {
+        start(secrets, limit, List.of(), onExit);
+    }
+
+    /**
+     * Starts a run through other programs, which run as the daemon's user.
+     *
+     * @param wrapper the beginning of a command line that executes its further arguments
+     */
+    public void start(SecretSource secrets, Duration limit, List<String> wrapper, Runnable onExit)
+            throws IOException, InterruptedException {
         if (isRunning()) {
             return;
         }
         reset();
         Optional<ControlGroup> group = ProcessAgent.createControlGroup(call, record);
-        ChildProcess child =
-                launch(secrets, group)
-                        .start(
-                                List.of(
-                                        "/bin/sh",
-                                        "-c",
-                                        WRAPPER,
-                                        statusFile.toString(),
-                                        "timeout",
-                                        "--kill-after=" + KILL_AFTER_S,
-                                        Long.toString(limit.toSeconds()),
-                                        "/bin/sh",
-                                        "-c",
-                                        PARENT,
-                                        "sh"));
+        List<String> command =
+                new ArrayList<>(List.of("/bin/sh", "-c", WRAPPER, statusFile.toString()));
+        command.addAll(
+                List.of(
+                        "timeout",
+                        "--kill-after=" + KILL_AFTER_S,
+                        Long.toString(limit.toSeconds())));
+        command.addAll(List.of("/bin/sh", "-c", PARENT, "sh"));
+        command.addAll(wrapper);
+        ChildProcess child = launch(secrets, group).start(command);
         try {
             record.write(ProcessTable.status(child.pid()).orElseThrow(), group);
         } catch (IOException unrecorded) {

@@ -49,16 +49,20 @@ public record ServiceOverview(
      * @param maintenance whether the balancers show its maintenance page
      * @param database the name of its database, or empty
      * @param instances its instances, without the servers of its static files
+     * @param workers its workers and jobs
      */
     public record ServedApplication(
             String name,
             boolean released,
             boolean maintenance,
             String database,
-            List<ServedInstance> instances) {
-        /** Copies the list. */
+            List<ServedInstance> instances,
+            List<ServedWorker> workers) {
+        /** Copies the lists. */
         public ServedApplication {
             instances = List.copyOf(instances);
+            // An older version does not send it.
+            workers = List.copyOf(Objects.requireNonNullElse(workers, List.of()));
         }
 
         /** Returns whether a backend has one of the instances, whatever the backend's name is. */
@@ -70,6 +74,15 @@ public record ServiceOverview(
                                             .anyMatch(instance -> instance.isBehind(server)));
         }
     }
+
+    /**
+     * A worker or a job of an application.
+     *
+     * @param machine empty if it moves between machines
+     * @param lastRunFailed false unless it is a job
+     */
+    public record ServedWorker(
+            String resource, String machine, boolean isJob, boolean lastRunFailed) {}
 
     /**
      * An instance of an application.

@@ -43,6 +43,10 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
         }
     }
 
+    WorkerCheck workers() {
+        return new WorkerCheck(facts, application);
+    }
+
     private boolean requestsFail() {
         return facts.fault(FaultKind.REQUESTS, application.name()).isPresent();
     }

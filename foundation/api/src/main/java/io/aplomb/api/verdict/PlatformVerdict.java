@@ -82,10 +82,14 @@ public record PlatformVerdict(
         new MachineChecks(facts, problems).run();
         List<PartSummary> stores = data.run();
         applications.forEach(application -> application.addTo(problems));
+        applications.forEach(application -> application.workers().addTo(problems));
         services.run();
 
         List<PartSummary> parts = new ArrayList<>();
-        applications.forEach(application -> parts.add(application.summary()));
+        for (ApplicationCheck application : applications) {
+            parts.add(application.summary());
+            parts.addAll(application.workers().summaries());
+        }
         parts.addAll(services.summaries());
         parts.addAll(stores);
         boolean redundant =

@@ -44,6 +44,8 @@ public enum ProblemKind implements StatusValue {
     INSTANCE_UNHEALTHY(true, "aplomb app logs %2$s"),
     INSTANCE_REMOVED(true, "aplomb app logs %2$s"),
     INSTANCE_DRAINED(true, "aplomb plan"),
+    WORKER_DOWN(true, "aplomb app logs %2$s"),
+    WORKER_FAILED(false, "aplomb app logs %2$s"),
     BACKEND_DOWN(true, "aplomb status --full"),
     SERVER_DOWN(true, "aplomb status --full"),
     SERVERS_DOWN(true, "aplomb status --full"),

@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Sandbox made of network, mount, PID, IPC and UTS namespaces. */
 final class NamespaceSandbox implements Sandbox {
+    /**
+     * Leaves the network namespace of the process $0 and the computer's resolv.conf open in the
+     * machine's first process, for the builds of a lab that keeps the network.
+     */
+    private static final String OPEN_NETWORK =
+            "[ ! -r /proc/$0/ns/net ] || exec 4</proc/$0/ns/net; [ ! -r /etc/resolv.conf ] || exec 5</etc/resolv.conf; exec \"$@\"";
+
     private final String name;
     private final int number;
     private final Path directory;
@@ -54,7 +61,14 @@ final class NamespaceSandbox implements Sandbox {
                     script,
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount", "--uts"));
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "sh",
+                                "-c",
+                                OPEN_NETWORK,
+                                Long.toString(ProcessHandle.current().pid())));
+        command.addAll(List.of("unshare", "--net", "--mount", "--uts"));
         command.addAll(List.of("--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"));
         command.addAll(List.of("sh", script.toString(), name, directory.toString()));
         command.add(System.getProperty("java.home"));

@@ -6,7 +6,8 @@ import io.aplomb.api.platform.StatusValue;
  * One period in which a condition was alerted. Times are in milliseconds since the epoch.
  * Immutable.
  *
- * @param subject the application, instance, replica set, volume or machine, or {@code entry}
+ * @param subject the application, instance, worker, job, replica set, volume or machine, or {@code
+ *     entry}
  * @param text the problem, with the command to run
  * @param endedMs 0 while the alarm is open
  */
@@ -19,7 +20,8 @@ public record Alarm(Kind kind, String subject, String text, long raisedMs, long 
         APPLICATION_DOWN("application-up"),
         ENTRY_IMPAIRED("entry-restored"),
         INSTANCE_REMOVED("instance-returned"),
-        INSTANCE_UNHEALTHY("instance-healthy");
+        INSTANCE_UNHEALTHY("instance-healthy"),
+        WORKER_DOWN("worker-up");
 
         private final String endLabel;
 

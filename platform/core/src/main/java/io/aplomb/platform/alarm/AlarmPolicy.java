@@ -80,7 +80,9 @@ public final class AlarmPolicy {
         }
 
         int raiseRounds() {
-            return kind == Alarm.Kind.INSTANCE_UNHEALTHY ? INSTANCE_ROUNDS : RAISE_ROUNDS;
+            return kind == Alarm.Kind.INSTANCE_UNHEALTHY || kind == Alarm.Kind.WORKER_DOWN
+                    ? INSTANCE_ROUNDS
+                    : RAISE_ROUNDS;
         }
     }
 
@@ -263,6 +265,7 @@ public final class AlarmPolicy {
             case APPLICATION_DOWN, REQUESTS_FAIL, BACKEND_DOWN -> Alarm.Kind.APPLICATION_DOWN;
             case INSTANCE_REMOVED -> Alarm.Kind.INSTANCE_REMOVED;
             case INSTANCE_UNHEALTHY -> Alarm.Kind.INSTANCE_UNHEALTHY;
+            case WORKER_DOWN, WORKER_FAILED -> Alarm.Kind.WORKER_DOWN;
             // The cluster, or the capability that has the problem, sends its own alert.
             case NO_QUORUM,
                     NODE_UNCLEAN,
@@ -358,11 +361,16 @@ public final class AlarmPolicy {
         }
     }
 
-    /** Returns the application that a name denotes, or whose instance or static files it does. */
+    /**
+     * Returns the application that a name denotes, or whose instance, worker or static files it
+     * does.
+     */
     private static Optional<ServedApplication> owner(ServiceOverview service, String subject) {
         for (ServedApplication application : service.applications()) {
             if (subject.equals(application.name())
                     || subject.equals(application.name() + ".static")
+                    || application.workers().stream()
+                            .anyMatch(worker -> worker.resource().equals(subject))
                     || application.instances().stream()
                             .anyMatch(instance -> instance.resource().equals(subject))) {
                 return Optional.of(application);

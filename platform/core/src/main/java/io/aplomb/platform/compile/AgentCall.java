@@ -7,9 +7,11 @@ import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.Valkey;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,6 +48,24 @@ record AgentCall(
     private static final Pattern SIMPLE_COMMAND =
             Pattern.compile(
                     "(?!exec |exit |\\. )[\\w./${}-]+( ([^|&;()#'\"]|'[^']*'|\"[^\"]*\")*+)?");
+
+    /**
+     * Runs a line until it fails, at most once a second. The shell has no handler, so a stop ends
+     * it before the program.
+     */
+    private static final String REPEAT =
+            "while :; do /bin/sleep 1 & {RUN} || exit; wait $!; {CHECK} done";
+
+    /**
+     * The start of a worker outside a container. Its processes inherit a variable and a lock. A
+     * program that puts itself in the background may drop one of them, and must not be started
+     * again and again.
+     */
+    private static final String MARKED = "APLOMB_WORKER=$$ /usr/bin/flock -F /proc/$$ ";
+
+    private static final String REQUIRE_NONE_LEFT =
+            "left() { /bin/grep -qszxF APLOMB_WORKER=$$ /proc/[0-9]*/environ || ! /usr/bin/flock -n /proc/$$ /bin/true; };"
+                    + " if left && /bin/sleep 2 && left; then echo the worker has left processes behind, and must stay in the foreground; exit 1; fi;";
 
     /** Creates the call for a command that can run on any machine of the application. */
     AgentCall(Platform platform, LocalFiles files, Application application) {
@@ -139,6 +159,29 @@ record AgentCall(
                 source, command() instanceof Program.Image ? ContainerText.shell(script) : script);
     }
 
+    /** Returns the parameters of a worker, which is started again whenever it exits with 0. */
+    Map<String, String> worker(Deployment.Worker worker) {
+        String source = "worker-" + worker.name();
+        Map<String, String> parameters = shell(source, worker.command());
+        String run =
+                "/bin/sh -c "
+                        + ShellQuoting.quoted(Objects.requireNonNull(parameters.get("command")));
+        // A container leaves nothing behind, but Podman does.
+        boolean contained = command() instanceof Program.Image;
+        parameters.put(
+                "command",
+                REPEAT.replace("{CHECK}", contained ? "" : REQUIRE_NONE_LEFT)
+                        .replace("{RUN}", contained ? run : MARKED + run));
+        worker.health()
+                .ifPresent(
+                        check ->
+                                parameters.put(
+                                        "health",
+                                        Objects.requireNonNull(
+                                                shell(source, check).get("command"))));
+        return parameters;
+    }
+
     /**
      * Returns the parameters of a command that Aplomb needs for the application. It runs outside
      * any container, and has no limits.
@@ -178,39 +221,43 @@ record AgentCall(
         return parameters;
     }
 
-    Optional<Build> build() {
-        return application.program() instanceof Program.Image image
-                ? Optional.of(build(unpacked(image), unpacking(image)))
-                : application.deployment().build().map(this::build);
+    /** Returns the builds, in the order in which a machine runs them. */
+    List<Build> builds() {
+        if (application.program() instanceof Program.Image image) {
+            return List.of(build(unpacked(image), supporting("build", unpacking(image))));
+        }
+        Deployment deployment = application.deployment();
+        if (deployment.build().isEmpty() && deployment.dependencies().isEmpty()) {
+            return List.of();
+        }
+        Builds builds = builds(command().files().orElseThrow());
+        List<Build> all = new ArrayList<>();
+        for (Deployment.Dependencies dependencies : deployment.dependencies().stream().toList()) {
+            all.add(
+                    build(
+                            builds.dependencies().orElseThrow(),
+                            builds.script(dependencies),
+                            builds.variables(dependencies)));
+        }
+        all.add(build(builds.release(), builds.buildScript(), builds.buildVariables()));
+        return all;
+    }
+
+    /** All instances share the results, whatever their ports are. */
+    private Builds builds(String path) {
+        Map<String, String> common =
+                new AgentCall(platform, files, application).variables(Optional.empty());
+        Map<String, String> own =
+                application.program() instanceof Program.WithCommands program
+                        ? expanded(program.environment(), common)
+                        : Map.of();
+        common.remove("PORT");
+        return new Builds(application, files, path, common, own);
     }
 
     /** Returns the copy in which the application runs: the result of its build, if it has one. */
     private Artifact releaseCopy(String path) {
-        Artifact source = files.artifact(application, path);
-        return application
-                .deployment()
-                .build()
-                .map(
-                        line ->
-                                LocalFiles.result(
-                                        application,
-                                        path,
-                                        source.digest() + buildVariables(),
-                                        line))
-                .orElse(source);
-    }
-
-    /**
-     * Returns the variables that a build can write into its result. Secrets are only named, so a
-     * new password needs no build. All instances share the result, whatever their ports are.
-     */
-    private String buildVariables() {
-        Map<String, String> variables =
-                new AgentCall(platform, files, application).variables(Optional.empty());
-        Map<String, String> own = expanded(command().environment(), variables);
-        variables.remove("PORT");
-        variables.putAll(own);
-        return assignments(variables);
+        return builds(path).release();
     }
 
     private Artifact unpacked(Program.Image image) {
@@ -224,21 +271,23 @@ record AgentCall(
                 : ContainerText.pull(image.source());
     }
 
-    private Build build(String line) {
-        String path = command().files().orElseThrow();
-        String script =
-                "/bin/cp -RP %s/. . && /bin/sh -c %s && /bin/sync -f ."
-                        .formatted(
-                                ShellQuoting.quoted(files.artifact(application, path).directory()),
-                                ShellQuoting.quoted(line));
-        return build(releaseCopy(path), script);
+    private Build build(Artifact result, String script, Map<String, String> variables) {
+        Map<String, String> places =
+                new TreeMap<>(
+                        Map.of("RELEASE", result.directory(), "PORT", Integer.toString(port)));
+        builds(result.source())
+                .dependencies()
+                .ifPresent(installed -> places.put("DEPENDENCIES", installed.directory()));
+        Map<String, String> environment = new TreeMap<>(places);
+        environment.putAll(expanded(variables, places));
+        Map<String, String> parameters = supporting("build", script);
+        parameters.put("environment", assignments(environment));
+        parameters.put("directory", result.directory());
+        return build(result, parameters);
     }
 
-    private Build build(Artifact result, String script) {
-        return new Build(
-                machines,
-                result,
-                new Task(application.name(), "build", supporting("build", script)));
+    private Build build(Artifact result, Map<String, String> parameters) {
+        return new Build(machines, result, new Task(application.name(), "build", parameters));
     }
 
     Optional<PlatformOperation.RunRelease> release() {
@@ -259,7 +308,7 @@ record AgentCall(
         return (Program.WithCommands) application.program();
     }
 
-    private static String assignments(Map<String, String> environment) {
+    static String assignments(Map<String, String> environment) {
         return ShellQuoting.line(
                 environment.entrySet().stream()
                         .map(each -> each.getKey() + "=" + each.getValue())
@@ -332,7 +381,13 @@ record AgentCall(
         if (fixed) {
             variables.put("MACHINE_ADDRESS", platform.address(machines.getFirst()).toString());
         }
-        release.ifPresent(path -> variables.put("RELEASE", releaseCopy(path).directory()));
+        if (release.isPresent()) {
+            Builds builds = builds(release.get());
+            variables.put("RELEASE", builds.release().directory());
+            // The machines keep the directories that a release names.
+            builds.dependencies()
+                    .ifPresent(installed -> variables.put("DEPENDENCIES", installed.directory()));
+        }
         platform.files().ifPresent(shared -> variables.put("FILES", shared.directory(application)));
         application.database().ifPresent(name -> addDatabase(variables, name));
         platform.valkeys().stream()

@@ -38,6 +38,11 @@ public record Artifact(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns whether it is the {@link #PLATFORM_FILE}. */
+    public boolean isForBackup() {
+        return source.equals(PLATFORM_FILE);
+    }
+
     /** Returns its path on the machines. */
     public String path() {
         return RELEASES + "/" + digest + "/" + name;

@@ -42,6 +42,11 @@ public record Background(Definition definition) {
         return definition.parameters().containsKey("schedule");
     }
 
+    /** Returns whether it is a worker whose start ends only once its health command has passed. */
+    public boolean hasHealthCommand() {
+        return definition.parameters().containsKey("health");
+    }
+
     /** Returns the schedule of a job. */
     public Schedule schedule() {
         Map<String, String> parameters = definition.parameters();

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -82,7 +83,7 @@ public record Desired(
                 resources.ipv6Address().map(Script::compile),
                 instances.stream().map(Script::compile).map(Instance::of).toList(),
                 background.stream().map(Script::compile).map(Background::new).toList(),
-                calls.stream().flatMap(each -> each.build().stream()).toList(),
+                calls.stream().flatMap(each -> each.builds().stream()).toList(),
                 calls.stream().flatMap(each -> each.release().stream()).toList(),
                 resources.alerts().stream().map(Script::compile).toList(),
                 files(platform, local),
@@ -90,6 +91,55 @@ public record Desired(
                 Requirement.of(platform, local),
                 scripts.stream().flatMap(each -> each.commands().stream()).toList(),
                 secrets(platform, instances));
+    }
+
+    /**
+     * Returns a copy with the resources, commands and files of only one application.
+     *
+     * @param withFile whether it keeps the copies of the platform file
+     */
+    public Desired only(Application application, boolean withFile) {
+        String name = application.name();
+        Map<String, Set<Artifact>> copies = new LinkedHashMap<>();
+        artifacts.forEach(
+                (machine, all) ->
+                        copies.put(
+                                machine,
+                                all.stream()
+                                        .filter(
+                                                copy ->
+                                                        copy.source().equals(Artifact.PLATFORM_FILE)
+                                                                ? withFile
+                                                                : application
+                                                                                .program()
+                                                                                .localPaths()
+                                                                                .contains(
+                                                                                        copy
+                                                                                                .source())
+                                                                        && copy.reader()
+                                                                                .equals(
+                                                                                        application
+                                                                                                .account()
+                                                                                                .name()))
+                                        .collect(Collectors.toCollection(LinkedHashSet::new))));
+        return new Desired(
+                platform,
+                address,
+                ipv6Address,
+                instances.stream().filter(instance -> instance.application().equals(name)).toList(),
+                background.stream()
+                        .filter(resource -> resource.application().equals(name))
+                        .toList(),
+                builds.stream().filter(build -> build.task().application().equals(name)).toList(),
+                releases.stream()
+                        .filter(release -> release.task().application().equals(name))
+                        .toList(),
+                alerts,
+                files,
+                copies,
+                requirements,
+                commands,
+                secrets);
     }
 
     /** Returns a copy of the entry address's definition that keeps it off some machines. */

@@ -392,8 +392,8 @@ public sealed interface PlatformOperation {
      * Sets the interval of a job, the number of backups that it keeps, and its bandwidth.
      *
      * @param bandwidthKib KiB per second; 0 for no limit
-     * @param source the directory with the platform file and its local files, of which a backup is
-     *     made at once; empty for the jobs of the data
+     * @param source the directory with the platform file and its local files, of which the cluster
+     *     makes a backup whenever this path changes; empty for the jobs of the data
      * @param certificate the administrator's own certificate file, to back up with it; or empty
      */
     record ScheduleJob(

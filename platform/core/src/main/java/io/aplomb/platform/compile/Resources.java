@@ -246,14 +246,14 @@ record Resources(Platform platform, LocalFiles files) {
         for (Application application : platform.applications()) {
             for (Deployment.Worker worker : application.deployment().workers()) {
                 if (worker.single()) {
-                    scripts.add(worker(application, worker, application.on()));
-                } else {
-                    application
-                            .on()
-                            .forEach(
-                                    machine ->
-                                            scripts.add(
-                                                    worker(application, worker, List.of(machine))));
+                    scripts.add(worker(application, worker, "", application.on()));
+                    continue;
+                }
+                for (String machine : application.on()) {
+                    for (int number = 1; number <= worker.count(); number++) {
+                        String suffix = "." + machine + (number == 1 ? "" : "." + number);
+                        scripts.add(worker(application, worker, suffix, List.of(machine)));
+                    }
                 }
             }
             application.deployment().jobs().forEach(job -> scripts.add(job(application, job)));
@@ -262,17 +262,24 @@ record Resources(Platform platform, LocalFiles files) {
     }
 
     private Script worker(
-            Application application, Deployment.Worker worker, List<String> machines) {
-        String source = "worker-" + worker.name();
+            Application application,
+            Deployment.Worker worker,
+            String suffix,
+            List<String> machines) {
         List<String> agent =
-                AgentCall.arguments(
-                        "aplomb:Process",
-                        call(application, machines, !worker.single())
-                                .shell(source, worker.command()));
-
+                new ArrayList<>(
+                        AgentCall.arguments(
+                                "aplomb:Process",
+                                call(application, machines, !worker.single()).worker(worker)));
+        if (worker.health().isPresent()) {
+            agent.addAll(
+                    Script.split(
+                            "op start interval=0s timeout=%ds"
+                                    .formatted(application.startTimeoutS())));
+        }
         return background(
                 application,
-                worker.single() ? source : source + "." + machines.getFirst(),
+                "worker-" + worker.name() + suffix,
                 agent,
                 machines,
                 stopS(worker.stopTimeoutS()));

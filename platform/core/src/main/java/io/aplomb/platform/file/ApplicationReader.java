@@ -89,6 +89,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         String kind = kinds.getFirst();
         allowOnlyWith(kind, "parameters", "agent");
         allowOnlyWith(kind, "build", "command", "php");
+        allowOnlyWith(kind, "dependencies", "command", "php");
         List.of("release", "workers", "jobs", "static")
                 .forEach(key -> allowOnlyWith(kind, key, "command", "php", "image"));
         allowOnlyWith(kind, "static-port", "command", "image");

@@ -7,6 +7,7 @@ import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.TreeSet;
 
 /** The reader of an application's commands, workers, jobs and static files. Not thread-safe. */
@@ -15,6 +16,11 @@ record DeploymentReader(YamlReader yaml, Value application) {
 
     Deployment read(int port) {
         require(application.has("files"), "build", "'files'", "add 'files' with a directory");
+        require(
+                application.has("files"),
+                "dependencies",
+                "'files'",
+                "add 'files' with a directory");
         require(application.has("static"), "static-port", "'static'", "remove it");
         require(application.has("static"), "static-max-age", "'static'", "remove it");
         require(
@@ -25,7 +31,8 @@ record DeploymentReader(YamlReader yaml, Value application) {
         int staticPort = application.count("static-port", port + STATIC_PORT_OFFSET);
         require(staticPort <= ApplicationReader.MAX_PORT, "static", "a port", "add 'static-port'");
         return new Deployment(
-                application.text("build"),
+                application.get("dependencies").map(DeploymentReader::dependencies),
+                application.get("build").map(DeploymentReader::build),
                 application.text("release"),
                 application.children("workers").entrySet().stream()
                         .map(each -> worker(each.getKey(), each.getValue()))
@@ -88,11 +95,33 @@ record DeploymentReader(YamlReader yaml, Value application) {
         }
     }
 
-    private static Deployment.Worker worker(String name, Value value) {
+    private static Deployment.Dependencies dependencies(Value value) {
+        return new Deployment.Dependencies(
+                new Deployment.BuildCommand(value.text("run").orElse(""), value.texts("variables")),
+                value.texts("inputs"),
+                value.texts("keep"));
+    }
+
+    /** A plain command may read any variable, as tools that write them into assets do. */
+    private static Deployment.BuildCommand build(Value value) {
+        return new Deployment.BuildCommand(
+                value.text("run").orElse(""),
+                value.text().isEmpty() ? value.texts("variables") : List.of("*"));
+    }
+
+    private Deployment.Worker worker(String name, Value value) {
+        if (value.flag("single", false) && value.count("count", 1) > 1) {
+            yaml.error(
+                    value.at("count"),
+                    "a single worker cannot have a count",
+                    "remove 'count' or 'single'");
+        }
         return new Deployment.Worker(
                 name,
                 value.text("command").orElse(""),
                 value.flag("single", false),
+                value.count("count", 1),
+                value.text("health"),
                 value.count("stop-timeout", 45));
     }
 

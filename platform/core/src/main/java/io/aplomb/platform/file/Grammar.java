@@ -181,6 +181,42 @@ final class Grammar {
                             "The Java installation. Default: the one that runs Aplomb."),
                     optional("java-options", LINE, "Options of the Java virtual machine."));
 
+    private static final Many USED_VARIABLES =
+            new Many(
+                    new Text(
+                            "[A-Za-z_][A-Za-z0-9_]*\\*?|\\*",
+                            "the name of a variable, which can end with '*'"));
+
+    private static final Many RELEASE_PATHS =
+            new Many(
+                    new Text(
+                            "(?!(.*/)?\\.\\.?(/|$))[A-Za-z0-9_.+@][A-Za-z0-9_.+@-]*(/[A-Za-z0-9_.+@-]+)*",
+                            "a path in the application's files, such as package.json"));
+
+    private static final Section DEPENDENCIES =
+            new Section(
+                    required("run", LINE, "A shell command that installs them, such as npm ci."),
+                    required(
+                            "inputs",
+                            RELEASE_PATHS,
+                            "The files and directories that it reads. It is repeated when they change."),
+                    required(
+                            "keep",
+                            RELEASE_PATHS,
+                            "The directories that it writes, such as node_modules."),
+                    optional(
+                            "variables",
+                            USED_VARIABLES,
+                            "The variables that it gets, other than those that it names. Default: none."));
+
+    private static final Section BUILD =
+            new Section(
+                    required("run", LINE, "A shell command."),
+                    optional(
+                            "variables",
+                            USED_VARIABLES,
+                            "The variables of 'environment' that it gets, other than those that it names. Default: none, or all if 'build' is only the command."));
+
     private static final Section WORKER =
             new Section(
                     required("command", LINE, "A program that stays in the foreground."),
@@ -188,6 +224,11 @@ final class Grammar {
                             "single",
                             new Flag(),
                             "Runs one in the cluster, instead of one on each machine. Default: false."),
+                    optional("count", new Count(1, 16), "The number on each machine. Default: 1."),
+                    optional(
+                            "health",
+                            LINE,
+                            "A shell command that exits with 0 while the worker is healthy."),
                     optional(
                             "stop-timeout",
                             new Count(10, 90),
@@ -299,8 +340,12 @@ final class Grammar {
                             LIMITS,
                             "The resources that each instance, worker and command may use."),
                     optional(
+                            "dependencies",
+                            DEPENDENCIES,
+                            "A step before the build, which is repeated only if its inputs change."),
+                    optional(
                             "build",
-                            LINE,
+                            new Shape.Abbreviated(BUILD),
                             "A shell command that prepares a new copy of the files, on each machine."),
                     optional(
                             "release",

@@ -13,7 +13,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * so that the reader can go on and report the other errors too.
  *
  * @param at the node at which errors about the value are reported
- * @param text its text if it is a scalar
+ * @param text its text if it is a scalar, or an abbreviated section
  * @param items its items if it is a list
  * @param children its values if it is a map
  * @param written the keys of the map, including those whose values are left out

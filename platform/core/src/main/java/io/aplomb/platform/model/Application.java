@@ -143,6 +143,25 @@ public record Application(
         return copy(machines, List.of(), deployment);
     }
 
+    /** Returns a copy with the program of an earlier release, on the present machines and ports. */
+    public Application returnedTo(Application earlier) {
+        return new Application(
+                name,
+                on,
+                spare,
+                earlier.program,
+                account,
+                databases,
+                port,
+                instances,
+                single,
+                tcp,
+                routing,
+                earlier.startTimeoutS,
+                earlier.stopTimeoutS,
+                deployment.returnedTo(earlier.deployment));
+    }
+
     /** Returns a copy without limits. */
     Application unlimited() {
         return copy(on, spare, deployment.unlimited());

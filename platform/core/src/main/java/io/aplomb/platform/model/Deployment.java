@@ -3,16 +3,19 @@ package io.aplomb.platform.model;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What is deployed together with an application's server. Immutable.
  *
- * @param build the shell command that prepares the files on each machine
+ * @param dependencies the step before the build, whose result several releases share
+ * @param build the command that prepares the files on each machine
  * @param release the shell command that runs on one machine before a rollout
  * @param extensions the PostgreSQL extensions of its database
  */
 public record Deployment(
-        Optional<String> build,
+        Optional<Dependencies> dependencies,
+        Optional<BuildCommand> build,
         Optional<String> release,
         List<Worker> workers,
         List<Job> jobs,
@@ -21,8 +24,69 @@ public record Deployment(
         Limits limits) {
     /** Returns a copy without limits. */
     Deployment unlimited() {
-        return new Deployment(build, release, workers, jobs, staticFiles, extensions, Limits.NONE);
+        return new Deployment(
+                dependencies, build, release, workers, jobs, staticFiles, extensions, Limits.NONE);
     }
+
+    /**
+     * Returns an earlier deployment, with the present paths and port of the static files, which the
+     * balancers know.
+     */
+    Deployment returnedTo(Deployment earlier) {
+        Optional<StaticFiles> served = staticFiles;
+        if (served.isPresent()
+                && earlier.staticFiles.isPresent()
+                && served.get()
+                        .directories
+                        .keySet()
+                        .equals(earlier.staticFiles.get().directories.keySet())) {
+            served =
+                    Optional.of(
+                            new StaticFiles(
+                                    earlier.staticFiles.get().directories, served.get().port));
+        }
+        return new Deployment(
+                earlier.dependencies,
+                earlier.build,
+                earlier.release,
+                earlier.workers,
+                earlier.jobs,
+                served,
+                extensions,
+                earlier.limits);
+    }
+
+    /**
+     * A shell command that writes files for a release.
+     *
+     * @param variables the names of those that it uses without naming them, each of which can end
+     *     with {@code *}
+     */
+    public record BuildCommand(String line, List<String> variables) {
+        /** Any program may need these, and they are changed seldom. */
+        private static final Pattern ALWAYS_USED =
+                Pattern.compile("PATH|LANG|(?i:(https?|no)_proxy)");
+
+        /** Returns whether the command gets a variable, and so depends on its value. */
+        public boolean uses(String name) {
+            return ALWAYS_USED.matcher(name).matches()
+                    || Pattern.compile("\\$\\{?" + Pattern.quote(name) + "\\b").matcher(line).find()
+                    || variables.stream()
+                            .anyMatch(
+                                    pattern ->
+                                            pattern.endsWith("*")
+                                                    ? name.startsWith(pattern.replace("*", ""))
+                                                    : name.equals(pattern));
+        }
+    }
+
+    /**
+     * The installation of what an application depends on. The paths are relative to its files.
+     *
+     * @param inputs the files and directories that the command reads
+     * @param keep those that it writes, of which each build gets a copy
+     */
+    public record Dependencies(BuildCommand command, List<String> inputs, List<String> keep) {}
 
     /**
      * The resources that each instance, worker and command may use.
@@ -40,9 +104,17 @@ public record Deployment(
      *
      * @param single whether the cluster runs one, instead of one on each of the application's
      *     machines
+     * @param count the number on each machine
+     * @param health a shell command that exits with 0 while the worker is healthy
      * @param stopTimeoutS the time between SIGTERM and SIGKILL
      */
-    public record Worker(String name, String command, boolean single, int stopTimeoutS) {}
+    public record Worker(
+            String name,
+            String command,
+            boolean single,
+            int count,
+            Optional<String> health,
+            int stopTimeoutS) {}
 
     /**
      * A command that runs on a schedule.

@@ -8,7 +8,9 @@ public enum LabPart {
     BACKUPS,
 
     /** The alerts, which then go to {@link #RECEIVER_PORT} of the lab's client. */
-    ALERTS;
+    ALERTS,
+    /** The builds' access to the network, which is then that of the lab's computer. */
+    NETWORK;
 
     /** The directory that all machines of the lab share for the backups. */
     public static final String REPOSITORY = "/srv/lab-backups";

@@ -113,4 +113,31 @@ public record Platform(
                                 new SiteLink(
                                         each.main(), each.peer(), each.peerAddress(), Map.of())));
     }
+
+    /** Returns the application of a name. */
+    public Optional<Application> application(String wanted) {
+        return applications.stream()
+                .filter(application -> application.name().equals(wanted))
+                .findFirst();
+    }
+
+    /** Returns a copy in which an application replaces the one of its name. */
+    public Platform with(Application changed) {
+        return new Platform(
+                name,
+                machines,
+                witness,
+                timing,
+                entry,
+                applications.stream()
+                        .map(known -> known.name().equals(changed.name()) ? changed : known)
+                        .toList(),
+                database,
+                valkeys,
+                files,
+                backups,
+                alerts,
+                network,
+                link);
+    }
 }

@@ -5,6 +5,7 @@ import io.aplomb.api.platform.ApplicationStatus.JobStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
+import io.aplomb.api.platform.ServiceOverview.ServedWorker;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
@@ -66,7 +67,7 @@ public record ApplicationOverview(
 
     /** Returns what the verdict needs to know about each application, by name. */
     public static List<ServedApplication> served(
-            Element cib, History history, MaintenancePages maintenance) {
+            Element cib, History history, List<JobState> jobs, MaintenancePages maintenance) {
         Map<String, List<Instance>> byName =
                 Instance.all(cib).stream()
                         .filter(instance -> !instance.isFileServer())
@@ -82,7 +83,23 @@ public record ApplicationOverview(
                                         !history.of(name).isEmpty(),
                                         maintenance.applications().contains(name),
                                         instances.getFirst().database().orElse(""),
-                                        instances.stream().map(Instance::served).toList())));
+                                        instances.stream().map(Instance::served).toList(),
+                                        Background.of(cib, name).stream()
+                                                .map(resource -> served(resource, jobs))
+                                                .toList())));
         return served;
+    }
+
+    private static ServedWorker served(Background resource, List<JobState> jobs) {
+        List<String> machines = resource.definition().machines();
+        return new ServedWorker(
+                resource.id(),
+                machines.size() == 1 ? machines.getFirst() : "",
+                resource.isJob(),
+                jobs.stream()
+                        .anyMatch(
+                                job ->
+                                        job.id().equals(resource.id())
+                                                && !job.run().failure().isEmpty()));
     }
 }

@@ -3,24 +3,26 @@ package io.aplomb.platform.plan;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.sites.model.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The part of a plan for builds, release commands, workers and jobs. Not thread-safe. */
 record DeploymentSteps(Draft draft) {
-    /**
-     * Adds the steps that precede the first change of an instance. The standby site's database is
-     * read-only.
-     */
-    void prepare() {
+    void build() {
         for (Build build : draft.desired.builds()) {
             build.machines().stream()
                     .filter(machine -> !draft.observed.has(machine, build.sign()))
                     .forEach(machine -> draft.changes.add(new Step.RunBuild(machine, build)));
         }
+    }
+
+    /** Adds the release commands. The standby site's database is read-only. */
+    void release() {
         if (Health.isActive(draft.observed.snapshot())) {
             for (PlatformOperation.RunRelease release : draft.desired.releases()) {
                 String machine =
@@ -34,16 +36,33 @@ record DeploymentSteps(Draft draft) {
     }
 
     /**
-     * Adds the steps for the workers and jobs. Former ones stop first, so that a worker that
-     * becomes single never runs twice.
+     * Adds the steps for the workers that must precede the servers: a new server can queue tasks
+     * that an old worker would discard. The workers of a new application come after its servers,
+     * which may create what they need.
      */
-    void background() {
+    void consumers() {
+        background(this::isConsumer);
+    }
+
+    /** Adds the steps for the jobs and the other workers. */
+    void others() {
+        background(resource -> !isConsumer(resource));
+    }
+
+    private boolean isConsumer(Background resource) {
+        return !resource.isJob()
+                && !Instance.of(draft.observed.cib(), resource.application()).isEmpty();
+    }
+
+    /** Former resources stop first, so that a worker that becomes single never runs twice. */
+    void background(Predicate<Background> selected) {
         Background.all(draft.observed.cib()).stream()
+                .filter(selected.and(each -> draft.covers(each.application())))
                 .filter(each -> !draft.desired.resources().contains(each.id()))
                 .forEach(this::remove);
         boolean active = Health.isActive(draft.observed.snapshot());
         List<Background> changed = new ArrayList<>();
-        for (Background each : draft.desired.background()) {
+        for (Background each : draft.desired.background().stream().filter(selected).toList()) {
             Optional<Definition> known = Definition.find(draft.observed.cib(), each.id());
             if (known.equals(Optional.of(each.definition()))
                     && !(active && draft.observed.unfinished().concerns(each.id()))) {

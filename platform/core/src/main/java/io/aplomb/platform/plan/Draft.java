@@ -2,6 +2,7 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.PlatformOperation;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A plan in the making. Not thread-safe. */
 final class Draft {
@@ -44,6 +46,9 @@ final class Draft {
     /** The backups from which the platform gets its data, if it is being rebuilt. */
     final Optional<Rebuild> rebuild;
 
+    /** The only application whose resources the plan may change, if it has such a limit. */
+    Optional<String> scope = Optional.empty();
+
     Draft(Desired desired, Observed initial, Set<String> replaced, Optional<Rebuild> rebuild) {
         this.rebuild = rebuild;
         this.desired = desired;
@@ -59,6 +64,26 @@ final class Draft {
                                                 || !desired.platform().machines().containsKey(each))
                         .toList();
         this.observed = initial.without(lost);
+    }
+
+    boolean covers(String application) {
+        return scope.orElse(application).equals(application);
+    }
+
+    /**
+     * Adds the steps that give the machines the copies that they lack, of those that pass a test.
+     */
+    void upload(Predicate<Artifact> wanted) {
+        desired.artifacts()
+                .forEach(
+                        (machine, artifacts) -> {
+                            for (Artifact artifact : artifacts) {
+                                if (wanted.test(artifact)
+                                        && !observed.has(machine, artifact.path())) {
+                                    changes.add(new Step.Upload(machine, artifact));
+                                }
+                            }
+                        });
     }
 
     /** Returns whether a machine is offline, and stays a member. */

@@ -3,14 +3,21 @@ package io.aplomb.platform.plan;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.plan.proto.HistoryProto;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The last releases of the applications, the oldest of each first. Immutable. */
@@ -29,20 +36,27 @@ public record History(List<Release> releases) {
      * @param number counts the application's releases, from 1
      * @param timeMs milliseconds since the epoch
      * @param resources the parameters of its instances, workers and jobs, by resource
+     * @param origin empty if version 1.0.0-rc2 has recorded it
      */
     public record Release(
             String application,
             int number,
             long timeMs,
-            Map<String, Map<String, String>> resources) {
+            Map<String, Map<String, String>> resources,
+            Optional<Origin> origin) {
+        /** A daemon of version 1.0.0-rc2 sends no origin. */
+        public Release {
+            origin = Objects.requireNonNullElse(origin, Optional.empty());
+        }
+
         /** Returns whether a CIB has exactly this release. */
         public boolean isIn(Element cib) {
             return resources.equals(parameters(cib, application));
         }
 
         /**
-         * Returns the steps that lead back to this release, or empty if a CIB has other resources
-         * or parameters for the application.
+         * Returns the steps that lead back to a release without an origin, or empty if a CIB has
+         * other resources or parameters for the application.
          */
         public Optional<List<Step>> rollback(Element cib) {
             Map<String, Map<String, String>> current = parameters(cib, application);
@@ -82,8 +96,18 @@ public record History(List<Release> releases) {
         return releases.stream().filter(each -> each.application.equals(application)).toList();
     }
 
+    /** Returns the digests of the copies that the releases use, or are built from. */
+    public Set<String> digests() {
+        Set<String> digests = new TreeSet<>();
+        for (Release release : releases) {
+            digests.addAll(Artifact.digestsIn(release.resources().toString()));
+            release.origin().map(Origin::digests).ifPresent(digests::addAll);
+        }
+        return digests;
+    }
+
     /** Returns a copy in which an application's last release is the one that a CIB has. */
-    public History with(String application, Element cib, long nowMs) {
+    public History with(String application, Element cib, Optional<Origin> origin, long nowMs) {
         List<Release> own = of(application);
         if (!own.isEmpty() && own.getLast().isIn(cib)) {
             return this;
@@ -94,7 +118,8 @@ public record History(List<Release> releases) {
                         application,
                         own.isEmpty() ? 1 : own.getLast().number + 1,
                         nowMs,
-                        parameters(cib, application)));
+                        parameters(cib, application),
+                        origin));
         if (own.size() >= KEPT) {
             all.remove(own.getFirst());
         }
@@ -105,7 +130,7 @@ public record History(List<Release> releases) {
      * Returns a copy with the current release of each application of a CIB, and without other
      * applications.
      */
-    public History withAll(Element cib, long nowMs) {
+    public History withAll(Element cib, Map<String, Origin> origins, long nowMs) {
         List<String> names =
                 Instance.all(cib).stream().map(Instance::application).distinct().toList();
         History next =
@@ -114,7 +139,7 @@ public record History(List<Release> releases) {
                                 .filter(each -> names.contains(each.application))
                                 .toList());
         for (String name : names) {
-            next = next.with(name, cib, nowMs);
+            next = next.with(name, cib, Optional.ofNullable(origins.get(name)), nowMs);
         }
         return next;
     }
@@ -146,6 +171,7 @@ public record History(List<Release> releases) {
                                     HistoryProto.History.Parameters.newBuilder()
                                             .putAllValues(values)
                                             .build()));
+            each.origin.ifPresent(origin -> release.setOrigin(write(origin)));
             out.addReleases(release);
         }
         return out.build().toByteString();
@@ -170,6 +196,37 @@ public record History(List<Release> releases) {
     private static Release read(HistoryProto.History.Release it) {
         Map<String, Map<String, String>> resources = new TreeMap<>();
         it.getResourcesMap().forEach((id, each) -> resources.put(id, each.getValuesMap()));
-        return new Release(it.getApplication(), it.getNumber(), it.getTimeMs(), resources);
+        return new Release(
+                it.getApplication(),
+                it.getNumber(),
+                it.getTimeMs(),
+                resources,
+                it.hasOrigin() ? Optional.of(read(it.getOrigin())) : Optional.empty());
+    }
+
+    private static Origin read(HistoryProto.History.Origin it) {
+        return new Origin(
+                it.getAuthor(),
+                it.getCommit(),
+                it.getFile(),
+                new LocalFiles(
+                        it.getArtifactsList().stream()
+                                .map(StepCodec::read)
+                                .collect(Collectors.toSet()),
+                        it.getTextsMap()));
+    }
+
+    private static HistoryProto.History.Origin write(Origin origin) {
+        return HistoryProto.History.Origin.newBuilder()
+                .setAuthor(origin.author())
+                .setCommit(origin.commit())
+                .setFile(origin.file())
+                .addAllArtifacts(
+                        origin.files().artifacts().stream()
+                                .sorted(Comparator.comparing(Artifact::digest))
+                                .map(StepCodec::write)
+                                .toList())
+                .putAllTexts(origin.files().texts())
+                .build();
     }
 }

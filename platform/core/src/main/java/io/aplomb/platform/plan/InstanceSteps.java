@@ -28,7 +28,9 @@ final class InstanceSteps {
     InstanceSteps(Draft draft) {
         this.draft = draft;
         this.running = Health.isActive(draft.observed.snapshot());
-        Instance.all(draft.observed.cib()).forEach(each -> known.put(each.id(), each));
+        Instance.all(draft.observed.cib()).stream()
+                .filter(instance -> draft.covers(instance.application()))
+                .forEach(each -> known.put(each.id(), each));
         Set<String> wanted =
                 draft.desired.instances().stream().map(Instance::id).collect(Collectors.toSet());
         this.former = known.values().stream().filter(each -> !wanted.contains(each.id())).toList();

@@ -1,5 +1,6 @@
 package io.aplomb.platform.plan;
 
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -21,8 +22,8 @@ import java.util.TreeSet;
  * <pre>
  *  former site -> lost machines -> new machines, firewall, secrets, accounts, copies of files
  *    -> database, volume -> routes to the database -> builds, release commands
- *    -> new instances -> changed instances
- *    -> balancers -> address -> former balancers -> workers, jobs
+ *    -> workers -> new instances -> changed instances
+ *    -> balancers -> address -> former balancers -> jobs
  *    -> former instances and their routes
  *    -> former data services -> former machines -> backup of the platform file
  * </pre>
@@ -107,12 +108,15 @@ final class Planner {
         secrets(rebuild.begin());
         accounts();
         files.accessLogs();
-        uploads();
+        draft.upload(artifact -> !artifact.isForBackup());
         data.create();
         new ValkeySteps(draft).create();
         boolean shared = isShared() && performAll(operations.siteData(desired.secrets()));
         files.routeToDatabase();
-        deployment.prepare();
+        deployment.build();
+        deployment.release();
+        deployment.consumers();
+        draft.upload(Artifact::isForBackup);
         if (platform.entry().balanced()) {
             instances.startAndReplace();
             // A balancer orders its certificate at once, and the authority calls the address.
@@ -132,9 +136,10 @@ final class Planner {
             address();
             instances.startAndReplace();
         }
-        deployment.background();
+        deployment.others();
         alerts();
         shared |= isShared() && performAll(operations.siteService(desired.resources()));
+
         boolean _ = performAll(rebuild.end(backups));
         draft.forgetOthers();
         instances.retire();
@@ -223,18 +228,6 @@ final class Planner {
                     .filter(each -> !observed.has(machine, Requirement.sign(each)))
                     .forEach(each -> draft.changes.add(new Step.CreateAccount(machine, each)));
         }
-    }
-
-    private void uploads() {
-        desired.artifacts()
-                .forEach(
-                        (machine, artifacts) ->
-                                artifacts.stream()
-                                        .filter(each -> !observed.has(machine, each.path()))
-                                        .forEach(
-                                                each ->
-                                                        draft.changes.add(
-                                                                new Step.Upload(machine, each))));
     }
 
     private void address() {

@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.LabPart;
+import io.aplomb.platform.model.Platform;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Map;
@@ -27,6 +28,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 public record Revision(
         String author, long timeMs, String text, LocalFiles files, Optional<Set<LabPart>> lab) {
+    /** The end of the author of a revision that {@code app deploy} has made. */
+    public static final String DEPLOYED = ":(app deploy)";
+
     /** Returns the revision that a compiled file becomes. */
     public static Revision of(
             String author,
@@ -54,9 +58,19 @@ public record Revision(
      * Compiles the site of a machine, unless the file lacks it or this version refuses the file.
      */
     public Optional<Desired> compile(String machine) {
-        return PlatformReader.read("", text, _ -> true, new Diagnostics())
+        return site(machine).map(site -> Desired.of(site, files));
+    }
+
+    /** Returns the site of a machine as it has been applied, under the same conditions. */
+    public Optional<Platform> site(String machine) {
+        return site(text, machine);
+    }
+
+    /** Like {@link #site(String)}, for another text of the file. */
+    public Optional<Platform> site(String other, String machine) {
+        return PlatformReader.read("", other, _ -> true, new Diagnostics())
                 .flatMap(file -> file.siteOf(machine))
-                .map(site -> Desired.of(lab.map(site::inLab).orElse(site), files));
+                .map(site -> lab.map(site::inLab).orElse(site));
     }
 
     /** Returns the value of each key, by its dotted path, and the content of each local file. */

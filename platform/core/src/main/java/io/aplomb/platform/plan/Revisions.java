@@ -64,7 +64,11 @@ public record Revisions(List<Revision> all) {
                     continue;
                 }
                 if (!all.get(i).author().equals(next.author())) {
-                    (same < 0 ? replaced : undone)
+                    // A CI system releases so often that the version of a checkout may be
+                    // forgotten.
+                    (same < 0 && !all.get(i).author().endsWith(Revision.DEPLOYED)
+                                    ? replaced
+                                    : undone)
                             .computeIfAbsent(i, _ -> new ArrayList<>())
                             .add(key);
                 }

@@ -20,9 +20,14 @@ public sealed interface Step {
 
     /**
      * Returns whether this step may begin while an earlier one is in progress. Neither may need the
-     * other, and none of them takes anything out of service.
+     * other, and at most one of them takes anything out of service.
      */
     default boolean mayOverlap(Step earlier) {
+        if (earlier instanceof Upload upload
+                && upload.artifact().isForBackup()
+                && (this instanceof Replace || this instanceof CompareErrors)) {
+            return true;
+        }
         return switch (this) {
             case Upload it ->
                     earlier instanceof Upload other
@@ -30,6 +35,8 @@ public sealed interface Step {
                                     && it.artifact().digest().equals(other.artifact().digest()));
             case Perform(PlatformOperation.CreateSet _), AwaitDatabase _ ->
                     earlier instanceof Upload;
+            case RunBuild it ->
+                    earlier instanceof RunBuild other && !it.machine().equals(other.machine());
             case Configure it -> it.previous().isEmpty() && earlier instanceof AwaitDatabase;
             case Start it ->
                     earlier instanceof Start other
@@ -252,8 +259,12 @@ public sealed interface Step {
     record RunBuild(String machine, Build build) implements Step {
         @Override
         public String description() {
-            return "build %s on %s (%s)"
-                    .formatted(build.task().application(), machine, build.result().digest());
+            return "%s %s on %s (%s)"
+                    .formatted(
+                            build.isOfDependencies() ? "install the dependencies of" : "build",
+                            build.task().application(),
+                            machine,
+                            build.result().digest());
         }
     }
 

@@ -93,7 +93,7 @@ public sealed interface Undo {
             case PlatformOperation.ConfigureSet _ when hadSet ->
                     performing(
                             known.orElse(new DataOperations(desired.platform()).defaultOptions()));
-            // A release that serves is not withdrawn because its backup has failed.
+            // A release that serves is not withdrawn, because its backup may have begun.
             case PlatformOperation.ScheduleJob it when !it.source().isEmpty() ->
                     new Impossible(true);
             case PlatformOperation.RemoveMachines _ -> new Impossible(true);

@@ -6,6 +6,8 @@ import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
+import io.aplomb.api.platform.ServiceOverview.ServedWorker;
+import io.aplomb.api.verdict.PlatformVerdict;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -44,6 +46,26 @@ class AlarmPolicyTest {
     @BeforeEach
     void takeTheFirstCounters() {
         assertThat(run(5, 0, 0)).isEmpty();
+    }
+
+    @Test
+    void worker_thatStaysDown_isAnAlarm_andHasALineInTheStatus() {
+        platform.workers.add(new ServedWorker("web.worker-mail.b", "b", false, false));
+        platform.workers.add(new ServedWorker("web.job-clean", "", true, true));
+        platform.failedResources.add("web.worker-mail.b@b");
+        assertThat(run(20, 1, 0)).as("one failure").isEmpty();
+        assertThat(PlatformVerdict.of(platform.snapshot()).parts())
+                .extracting(part -> part.kind() + ": " + part.detail())
+                .contains(
+                        "workers: 0 of 1 running",
+                        "jobs: 1 of 1 scheduled; the last run has failed: web.job-clean");
+
+        assertThat(run(60, 1, 0)).containsExactly("worker-down");
+        assertThat(stored.alarms().getLast().text())
+                .contains("web.worker-mail.b", "aplomb app logs web");
+
+        platform.failedResources.clear();
+        assertThat(run(70, 1, 0)).containsExactly("worker-up");
     }
 
     @Test

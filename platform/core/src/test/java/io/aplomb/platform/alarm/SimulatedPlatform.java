@@ -19,11 +19,13 @@ import io.aplomb.api.platform.ProxyStatus.Traffic;
 import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
 import io.aplomb.api.platform.ServiceOverview.ServedInstance;
+import io.aplomb.api.platform.ServiceOverview.ServedWorker;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import io.aplomb.api.platform.VolumeStatus.CopyState;
 import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +48,7 @@ final class SimulatedPlatform {
     final Set<String> hungBalancers = new HashSet<>();
     final Set<String> databaseRouters = new HashSet<>();
     final Set<String> failedResources = new HashSet<>();
+    final List<ServedWorker> workers = new ArrayList<>();
     DatabasePhase phase = DatabasePhase.SERVING;
     boolean hasFile = true;
     boolean released = true;
@@ -89,6 +92,10 @@ final class SimulatedPlatform {
                         resource("web-b-80", "Process", "b"),
                         resource("database", "Database", "a"),
                         resource("database", "Database", "b"));
+        resources = new ArrayList<>(resources);
+        for (ServedWorker worker : workers) {
+            resources.add(resource(worker.resource(), "Process", "b"));
+        }
         ClusterOverview cluster =
                 new ClusterOverview(true, "", "a", false, nodes, resources)
                         .withDatabases(List.of(database()))
@@ -104,7 +111,8 @@ final class SimulatedPlatform {
                                         name ->
                                                 new ServedInstance(
                                                         "web-" + name + "-80", name, name + ":80"))
-                                .toList());
+                                .toList(),
+                        workers);
         var service =
                 new ServiceOverview(
                         List.of(application),

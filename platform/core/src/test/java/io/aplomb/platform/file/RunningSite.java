@@ -88,7 +88,12 @@ final class RunningSite {
                     .forEach(path -> artifacts.add(artifact(path, each.account())));
         }
         artifacts.add(artifact(Artifact.PLATFORM_FILE, Account.ROOT));
-        return Desired.of(site, new LocalFiles(artifacts, OWN_FILES));
+        return Desired.of(
+                site,
+                new LocalFiles(artifacts, OWN_FILES)
+                        .with(
+                                new LocalFiles(
+                                        Set.of(), Map.of(LocalFiles.inputsOf("web"), "inputs"))));
     }
 
     private static Artifact artifact(String path, Account reader) {

@@ -2,28 +2,28 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.base.Suggestions;
-import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.PlatformOperation;
-import io.aplomb.platform.plan.Backlog;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.Origin;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.platform.plan.Revision;
 import io.aplomb.platform.plan.Rollback;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
-import io.aplomb.platform.plan.Undo;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -47,12 +47,14 @@ public final class Applier {
     private final Desired desired;
     private final Options options;
     private final Consumer<String> out;
+    private final Changes changes;
     private final StepRunner runner;
     private final Set<Plan.Confirmation> confirmed = new HashSet<>();
 
     /** The steps that have changed the members or the link, which no rollback undoes. */
     private final List<Step> membership = new ArrayList<>();
 
+    private Map<String, String> commits = Map.of();
     private Set<String> replaced = Set.of();
     private Optional<Rebuild> rebuild = Optional.empty();
 
@@ -86,12 +88,14 @@ public final class Applier {
         this.desired = desired;
         this.options = options;
         this.out = out;
-        this.runner = runner(false);
+        this.changes = new Changes(cluster, source, desired, options, out);
+        this.runner = changes.runner(false);
     }
 
-    private StepRunner runner(boolean undoing) {
-        return new StepRunner(
-                cluster, source, options.overwrite(), line -> out.accept(INDENT + line), undoing);
+    /** Records the Git commits of the applications' files, by name, with their releases. */
+    public Applier withCommits(Map<String, String> byApplication) {
+        commits = byApplication;
+        return this;
     }
 
     /**
@@ -149,31 +153,31 @@ public final class Applier {
                         .isPresent()) {
             new NetworkChange(cluster).verify(wanted, !membership.isEmpty());
         }
-        change(observed, plan.changes());
+        changes.run(observed, membership, plan.changes(), rebuild.isPresent());
         finish(observed, plan, revision);
-        report(plan, observed.machines().size() == present(observed).size());
+        report(plan, observed.machines().size() == Changes.present(observed).size());
     }
 
     /** Makes the new state the one to which the next rollback returns. */
     private void finish(Observed before, Plan plan, Revision revision) throws IOException {
-        for (String machine : present(before)) {
+        for (String machine : Changes.present(before)) {
             new CatchUp(cluster, machine).cancel();
         }
         Element cib = new Observer(cluster).cib();
+        Map<String, Origin> origins = new HashMap<>();
+        for (Application application : desired.platform().applications()) {
+            origins.put(
+                    application.name(),
+                    Origin.of(revision, application, commits.getOrDefault(application.name(), "")));
+        }
         cluster.local()
                 .applications()
-                .record(history -> history.withAll(cib, System.currentTimeMillis()));
+                .record(history -> history.withAll(cib, origins, System.currentTimeMillis()));
         cluster.local().update(RunValue.REVISIONS, known -> known.with(revision));
         cluster.local().update(RunValue.ROLLBACK, _ -> Rollback.NONE);
         if (!plan.changes().isEmpty()) {
-            prune(before);
+            changes.prune(before);
         }
-    }
-
-    private static List<String> present(Observed observed) {
-        return observed.machines().keySet().stream()
-                .filter(machine -> !Backlog.isOffline(observed.snapshot(), machine))
-                .toList();
     }
 
     /**
@@ -276,7 +280,11 @@ public final class Applier {
                 runner.run(step);
             } catch (IOException failed) {
                 if (step instanceof Step.Perform) {
-                    throw new IOException(failed.getMessage() + "\n" + withoutRollback(), failed);
+                    throw new IOException(
+                            failed.getMessage()
+                                    + "\n"
+                                    + Changes.withoutRollback(rebuild.isPresent()),
+                            failed);
                 }
                 // The daemon may just have finished this step for an interrupted run.
                 if (!(step instanceof Step.Change it)
@@ -303,86 +311,6 @@ public final class Applier {
                 .map(ClusterChange.Machine::name)
                 .filter(each -> !members.contains(each))
                 .findFirst();
-    }
-
-    private void change(Observed before, List<Step> steps)
-            throws IOException, InterruptedException {
-        if (membership.stream().anyMatch(step -> isFinal(step, before))) {
-            cluster.local().update(RunValue.ROLLBACK, _ -> Rollback.NONE);
-        }
-        for (Step step : steps.isEmpty() ? List.<Step>of() : membership) {
-            cluster.local()
-                    .update(
-                            RunValue.ROLLBACK,
-                            known -> known.with(step, new Undo.Impossible(false), before));
-        }
-        int begun = 0;
-        boolean reversible = rebuild.isEmpty();
-        try (RunningSteps running = new RunningSteps(cluster.concurrentSteps(), runner::run)) {
-            for (Step step : steps) {
-                running.awaitTurn(step);
-                out.accept("[%d/%d] %s".formatted(++begun, steps.size(), step.description()));
-                reversible &= !isFinal(step, before);
-                Undo undo = Undo.of(step, desired, before);
-                cluster.local()
-                        .update(
-                                RunValue.ROLLBACK,
-                                reversible
-                                        ? known -> known.with(step, undo, before)
-                                        : _ -> Rollback.NONE);
-                running.begin(step);
-            }
-            running.awaitAll();
-        } catch (IOException failed) {
-            String outcome =
-                    reversible && options.rollBack()
-                            ? rollBack(before, steps.get(begun - 1))
-                            : withoutRollback();
-            throw new IOException(failed.getMessage() + "\n" + outcome, failed);
-        }
-    }
-
-    private String withoutRollback() {
-        return "The earlier steps stay in place. %s to continue."
-                .formatted(rebuild.isPresent() ? "Repeat the command" : "Apply the file again");
-    }
-
-    private boolean isFinal(Step step, Observed before) {
-        return Undo.of(step, desired, before) instanceof Undo.Impossible it && it.isFinal();
-    }
-
-    private String rollBack(Observed before, Step last) throws InterruptedException {
-        try {
-            return new RollbackRunner(cluster, runner(true), desired, before, out).run(last);
-        } catch (IOException failed) {
-            return "The rollback has stopped: %s\nApply the previous file, or a corrected one."
-                    .formatted(failed.getMessage());
-        }
-    }
-
-    /** Keeps the releases that are in use or in the history. */
-    private void prune(Observed before) throws IOException {
-        String text =
-                CibWriter.write(new Observer(cluster).cib())
-                        + cluster.local().applications().history();
-        Set<String> kept = Artifact.digestsIn(text);
-        desired.artifacts().values().forEach(all -> all.forEach(each -> kept.add(each.digest())));
-        kept.addAll(
-                cluster.local()
-                        .update(RunValue.BACKLOG, known -> known.retaining(kept))
-                        .withSources(kept));
-        for (String machine : present(before)) {
-            if (!desired.platform().machines().containsKey(machine)) {
-                continue;
-            }
-            try {
-                cluster.machine(machine).prune(kept);
-            } catch (IOException failed) {
-                out.accept(
-                        "Warning: %s keeps its old releases: %s"
-                                .formatted(machine, failed.getMessage()));
-            }
-        }
     }
 
     private void report(Plan plan, boolean allPresent) throws IOException, InterruptedException {

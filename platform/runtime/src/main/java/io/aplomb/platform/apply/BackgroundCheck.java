@@ -16,10 +16,14 @@ record BackgroundCheck(Cluster cluster, List<Background> resources) {
     /** The time in which an interpreter finds a mistake in a program or in its settings. */
     private static final Duration WATCH = Duration.ofSeconds(5);
 
-    /** Requires that all start, and that none fails for a while. */
+    /** Requires that all start, and that no worker without a health command fails for a while. */
     void run() throws IOException, InterruptedException {
         Optional<String> _ = cluster.poll(START_LIMIT, () -> failing().map(Background::id));
         requireRunning();
+        if (resources.stream()
+                .allMatch(resource -> resource.isJob() || resource.hasHealthCommand())) {
+            return;
+        }
         for (long endMs = cluster.nowMs() + WATCH.toMillis(); cluster.nowMs() < endMs; ) {
             cluster.pause();
             requireRunning();

@@ -52,8 +52,8 @@ public record CatchUp(Cluster cluster, String machine) {
                 }
             }
             admit();
-            String released = local.applications().history().toString();
-            for (Step step : backlog.retaining(Artifact.digestsIn(released)).of(machine)) {
+            Set<String> released = local.applications().history().digests();
+            for (Step step : backlog.retaining(released).of(machine)) {
                 try {
                     perform(step, transfer);
                 } catch (IOException failed) {

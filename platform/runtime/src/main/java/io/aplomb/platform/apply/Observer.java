@@ -10,6 +10,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,6 +187,35 @@ public record Observer(Cluster cluster) {
         } catch (CommandFailure failed) {
             throw new IOException(failed.reason(), failed);
         }
+    }
+
+    /**
+     * Returns the text of {@link LocalFiles#SYSTEMS}, if an application has dependencies. It names
+     * machines only while they differ, so that a new machine or one that is down changes nothing.
+     */
+    public Map<String, String> systems(Platform site) throws IOException {
+        Map<String, String> systems = new TreeMap<>();
+        List<String> machines =
+                site.applications().stream()
+                        .filter(application -> application.deployment().dependencies().isPresent())
+                        .flatMap(application -> application.on().stream())
+                        .distinct()
+                        .toList();
+        if (machines.isEmpty()) {
+            return Map.of();
+        }
+        PlatformSnapshot snapshot = cluster.snapshot();
+        for (MachineStatus machine : snapshot.machines()) {
+            if (machine.reachable() && machines.contains(machine.name())) {
+                systems.put(machine.name(), cluster.machine(machine.name()).system());
+            }
+        }
+        Set<String> distinct =
+                Set.copyOf(
+                        systems.isEmpty() ? List.of(cluster.local().system()) : systems.values());
+        return Map.of(
+                LocalFiles.SYSTEMS,
+                distinct.size() == 1 ? distinct.iterator().next() : systems.toString());
     }
 
     /** Returns the cluster's configuration. */

@@ -135,9 +135,6 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
     private void schedule(PlatformOperation.ScheduleJob schedule)
             throws CommandFailure, IOException, InterruptedException {
         cluster.backups().configure(schedule.job(), schedule.options());
-        if (!schedule.source().isEmpty()) {
-            cluster.backups().backUp(schedule.job());
-        }
     }
 
     private void removeMachines(List<String> names) throws IOException, InterruptedException {

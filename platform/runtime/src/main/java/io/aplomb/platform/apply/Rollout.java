@@ -66,6 +66,19 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                                         new IOException(
                                                 "there is no such release; see: aplomb app releases "
                                                         + application));
+        if (target.origin().isPresent()) {
+            new ApplicationChange(cluster, application, out).returnTo(target.origin().get());
+        } else {
+            restoreParameters(target, cib);
+        }
+        out.accept(
+                "%s is back at release %d. The next apply deploys the platform file's version again."
+                        .formatted(application, target.number()));
+    }
+
+    /** Returns to a release of version 1.0.0-rc2, which has recorded only the parameters. */
+    private void restoreParameters(History.Release target, Element cib)
+            throws IOException, InterruptedException {
         List<Step> steps =
                 new ArrayList<>(
                         target.rollback(cib)
@@ -101,10 +114,13 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
                 .update(RunValue.ROLLBACK, known -> known.without(target.resources().keySet()));
         cluster.local()
                 .applications()
-                .record(history -> history.with(application, after, System.currentTimeMillis()));
-        out.accept(
-                "%s is back at release %d. The next apply deploys the platform file's version again."
-                        .formatted(application, target.number()));
+                .record(
+                        history ->
+                                history.with(
+                                        application,
+                                        after,
+                                        Optional.empty(),
+                                        System.currentTimeMillis()));
     }
 
     /** The version of an unfinished apply is no release, so the newest one has preceded it. */

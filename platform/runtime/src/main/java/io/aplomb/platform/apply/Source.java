@@ -8,9 +8,14 @@ import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.Archive;
+import io.aplomb.platform.node.Extraction;
+import io.aplomb.platform.node.FileList;
+import io.aplomb.platform.node.HashCache;
+import io.aplomb.platform.node.Manifest;
 import io.aplomb.platform.node.SourceTree;
 import io.aplomb.platform.plan.Revision;
 import java.io.BufferedInputStream;
@@ -20,6 +25,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,27 +37,39 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A valid platform file on this computer. Immutable.
+ * A valid platform file on this computer. Each local file is listed once, when it is first needed.
+ * Thread-safe.
  *
  * @param file its absolute path
  * @param author the user ID of its owner
  * @param paths the absolute paths of the local files, by the names that it has for them
+ * @param lists those that have been listed, by their paths
+ * @param facts more {@link LocalFiles#texts}, which come from the machines
  */
-public record Source(Path file, int author, PlatformFile contents, Map<String, Path> paths) {
+public record Source(
+        Path file,
+        int author,
+        PlatformFile contents,
+        Map<String, Path> paths,
+        Map<Path, FileList> lists,
+        Map<String, String> facts)
+        implements Archives {
     /** The file that marks a machine of a lab. */
     public static final String LAB_MARKER = "/etc/lab/platform";
 
     /** The directory of a bundle that has the platform file. */
     private static final String BUNDLED_FILE = "platform";
 
-    /** Copies the map. */
+    /** Copies the maps. */
     public Source {
         paths = Map.copyOf(paths);
+        lists = new ConcurrentHashMap<>(lists);
     }
 
     /**
@@ -72,11 +90,48 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
 
     /** Unpacks what {@link #writeBundle} has written, in the directory of that, and reads it. */
     public static Source readBundle(Path bundle) throws IOException {
-        Path directory = Files.createDirectory(Path.of(bundle + ".d")).toRealPath();
+        return readBundle(bundle, bundle, Optional.empty()).orElseThrow();
+    }
+
+    /**
+     * Like {@link #readBundle(Path)}, for a bundle that may refer to an earlier one. Returns
+     * nothing if that is not as expected.
+     *
+     * @param stem the path of the directory and of the manifest, without {@code .d} and {@code
+     *     .manifest}
+     */
+    public static Optional<Source> readBundle(
+            Path bundle, Path stem, Optional<Extraction.Release> base) throws IOException {
+        Extraction.Release unpacked =
+                new Extraction.Release(
+                        Files.createDirectory(
+                                        Path.of(stem + ".d"),
+                                        PosixFilePermissions.asFileAttribute(
+                                                PosixFilePermissions.fromString("rwx------")))
+                                .toRealPath(),
+                        Path.of(stem + ".manifest"));
         try (InputStream in = new BufferedInputStream(Files.newInputStream(bundle))) {
-            Archive.extract(in, directory);
+            return new Extraction(unpacked, base).run(in).isPresent()
+                    ? Optional.of(readUnpacked(unpacked))
+                    : Optional.empty();
         }
-        return readUnpacked(directory);
+    }
+
+    /**
+     * Reads an unpacked bundle. It takes the lists of the files from the manifest, if there is one.
+     */
+    static Source readUnpacked(Extraction.Release bundle) throws IOException {
+        Source source = readUnpacked(bundle.directory());
+        if (Files.exists(bundle.manifest())) {
+            Manifest manifest = Manifest.read(bundle.manifest());
+            for (String name : source.paths.keySet()) {
+                SourceTree tree = source.tree(name);
+                source.lists.put(
+                        source.path(name),
+                        FileList.of(tree, manifest, key(name) + "/" + tree.name()));
+            }
+        }
+        return source;
     }
 
     /** Reads a bundle that has been unpacked in a directory. */
@@ -108,23 +163,64 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
                 other, path, name -> paths.getOrDefault(name, directory.resolve(name).normalize()));
     }
 
-    /** Returns the archive of a copy that the machines get. */
-    Archive.Content archive(Artifact artifact) throws IOException {
-        return artifact.source().equals(Artifact.PLATFORM_FILE)
-                ? this::writeBundle
-                : Archive.of(tree(artifact.source()), artifact.reader());
+    /** Returns a copy that compiles for the present operating systems of a site's machines. */
+    public Source on(Cluster cluster, Platform site) throws IOException {
+        return new Source(
+                file, author, contents, paths, lists, new Observer(cluster).systems(site));
     }
 
-    /** Writes the file and its local files, for a command on another machine or for a backup. */
-    public void writeBundle(OutputStream out) throws IOException {
-        Map<String, SourceTree> trees = new TreeMap<>();
+    /** Returns a copy in which a name stands for other files. */
+    Source with(String name, FileList files) {
+        Map<String, Path> changed = new HashMap<>(paths);
+        changed.put(name, files.tree().path());
+        Source source = new Source(file, author, contents, changed, lists, facts);
+        source.lists.put(files.tree().path(), files);
+        return source;
+    }
+
+    @Override
+    public Archive archive(Artifact artifact) throws IOException {
+        return artifact.isForBackup()
+                ? bundle()
+                : Archive.of(files(artifact.source()), artifact.reader());
+    }
+
+    /** Returns the file and its local files, for a command on another machine or for a backup. */
+    public Archive bundle() throws IOException {
+        Map<String, FileList> trees = new TreeMap<>();
         trees.put(
                 BUNDLED_FILE,
-                new SourceTree(file.toRealPath(), String.valueOf(file.getFileName()), false));
+                FileList.scan(
+                        new SourceTree(
+                                file.toRealPath(), String.valueOf(file.getFileName()), false),
+                        HashCache.none()));
         for (String name : paths.keySet()) {
-            trees.put(key(name), tree(name));
+            trees.put(key(name), files(name));
         }
-        Archive.write(trees, out);
+        return Archive.of(trees);
+    }
+
+    /** Writes the whole {@link #bundle}. */
+    public void writeBundle(OutputStream out) throws IOException {
+        bundle().whole().writeTo(out);
+    }
+
+    /** Returns the contents of what a path in the file names. */
+    FileList files(String name) throws IOException {
+        synchronized (lists) {
+            FileList known = lists.get(path(name));
+            if (known == null) {
+                SourceTree tree = tree(name);
+                known =
+                        FileList.scan(
+                                tree,
+                                tree.filtered()
+                                        ? HashCache.of(tree.path(), System.getenv())
+                                        : HashCache.none());
+                lists.put(path(name), known);
+            }
+            return known;
+        }
     }
 
     /** A name can be absolute, or lead upwards, so it is no place in a bundle. */
@@ -147,7 +243,12 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         PlatformFile contents =
                 parse(file, path, name -> Files.exists(paths.computeIfAbsent(name, places)));
         return new Source(
-                path.toAbsolutePath(), (int) Files.getAttribute(path, "unix:uid"), contents, paths);
+                path.toAbsolutePath(),
+                (int) Files.getAttribute(path, "unix:uid"),
+                contents,
+                paths,
+                Map.of(),
+                Map.of());
     }
 
     private static PlatformFile parse(String file, Path path, Predicate<String> exists)
@@ -191,7 +292,7 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
         for (String name : new TreeSet<>(paths.keySet())) {
             SourceTree tree = tree(name);
             if (tree.filtered() && Files.isDirectory(tree.path())) {
-                warnings.addAll(tree.warnings());
+                warnings.addAll(files(name).warnings());
             }
         }
         return warnings;
@@ -220,15 +321,18 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
             artifacts.add(artifact(name, Artifact.DATA_PLANE));
         }
         if (site.backups().isPresent()) {
-            artifacts.add(
-                    new Artifact(
-                            Artifact.PLATFORM_FILE,
-                            Account.ROOT.name(),
-                            Archive.digest(this::writeBundle),
-                            BUNDLED_FILE,
-                            false));
+            artifacts.add(bundleArtifact());
         }
         return Desired.of(site, new LocalFiles(artifacts, texts(site)));
+    }
+
+    Artifact bundleArtifact() throws IOException {
+        return new Artifact(
+                Artifact.PLATFORM_FILE,
+                Account.ROOT.name(),
+                bundle().manifest().digest(),
+                BUNDLED_FILE,
+                false);
     }
 
     /** Returns the revision that this file becomes once a site has it. */
@@ -243,14 +347,43 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
     }
 
     private Map<String, String> texts(Platform site) throws IOException {
-        Map<String, String> texts = new HashMap<>();
+        Map<String, String> texts = new HashMap<>(facts);
         for (String name :
                 Stream.of(site.entry().haproxy(), site.entry().vcl())
                         .flatMap(Optional::stream)
                         .toList()) {
             texts.put(name, Files.readString(path(name)));
         }
+        for (Application application : site.applications()) {
+            if (application.deployment().dependencies().isPresent()) {
+                texts.putAll(
+                        inputs(application, files(application.program().localPaths().getFirst())));
+            }
+        }
         return texts;
+    }
+
+    /** Returns the text of {@link LocalFiles#inputsOf}, if the application has dependencies. */
+    static Map<String, String> inputs(Application application, FileList files) throws IOException {
+        Optional<Deployment.Dependencies> dependencies = application.deployment().dependencies();
+        if (dependencies.isEmpty()) {
+            return Map.of();
+        }
+        List<String> digests = new ArrayList<>();
+        for (String input : dependencies.get().inputs()) {
+            digests.add(
+                    input
+                            + "="
+                            + files.digestOf(input)
+                                    .orElseThrow(
+                                            () ->
+                                                    new IOException(
+                                                            "the files of %s lack %s, or ignore it; correct 'inputs' in its 'dependencies'"
+                                                                    .formatted(
+                                                                            application.name(),
+                                                                            input))));
+        }
+        return Map.of(LocalFiles.inputsOf(application.name()), String.join(" ", digests));
     }
 
     private void checkCertificate(String name) throws IOException {
@@ -265,7 +398,7 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
                             .formatted(name));
         }
         for (String other : paths.keySet()) {
-            if (!other.equals(name) && tree(other).includes(real)) {
+            if (!other.equals(name) && files(other).includes(real)) {
                 throw new IOException(
                         "the release of '%s' would contain the key in %s; move that file, or name it in .aplombignore"
                                 .formatted(other, name));
@@ -274,11 +407,15 @@ public record Source(Path file, int author, PlatformFile contents, Map<String, P
     }
 
     private Artifact artifact(String name, String reader) throws IOException {
-        SourceTree tree = tree(name);
+        return artifact(name, files(name), reader);
+    }
+
+    static Artifact artifact(String name, FileList files, String reader) throws IOException {
+        SourceTree tree = files.tree();
         return new Artifact(
                 name,
                 reader,
-                Archive.digest(tree, reader),
+                Archive.of(files, reader).manifest().digest(),
                 tree.name(),
                 Files.isDirectory(tree.path()));
     }

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  */
 record StepRunner(
         Cluster cluster,
-        Source source,
+        Archives archives,
         List<String> overwrite,
         Consumer<String> progress,
         boolean undoing) {
@@ -93,7 +93,7 @@ record StepRunner(
             case Step.CreateAccount it -> cluster.machine(it.machine()).createAccount(it.account());
             case Step.Upload it ->
                     cluster.machine(it.machine())
-                            .upload(source.archive(it.artifact()), it.artifact(), progress);
+                            .upload(archives.archive(it.artifact()), it.artifact(), progress);
             case Step.Adopt it ->
                     cluster.local().record(journal -> journal.with(it.operation(), true));
             case Step.InstallCertificate it ->

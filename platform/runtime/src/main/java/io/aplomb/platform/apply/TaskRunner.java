@@ -22,7 +22,9 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
         ApplicationClient client = cluster.machine(machine).applications();
         long startUs = lastLineUs(client, build.task());
         client.start(build);
-        follow(client, build.task(), startUs);
+        // Several machines build at the same time.
+        new TaskRunner(cluster, line -> progress.accept(machine + ": " + line))
+                .follow(client, build.task(), startUs);
         client.complete(build);
     }
 

@@ -15,7 +15,9 @@ import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.job.Schedule;
 import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.Origin;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -30,7 +32,11 @@ import java.util.Optional;
  * definitions.
  */
 record AppCommands(
-        Cluster cluster, Map<String, String> environment, PrintStream out, PrintStream err) {
+        Cluster cluster,
+        Map<String, String> environment,
+        InputStream in,
+        PrintStream out,
+        PrintStream err) {
     int run(Arguments typed) throws IOException, InterruptedException {
         Element cib = new Observer(cluster).cib();
         Arguments command = named(typed, cib);
@@ -43,7 +49,8 @@ record AppCommands(
             }
             case "logs" -> new AppLogs(cluster, out, err).print(name, command);
             case "jobs" -> jobs(cib, name);
-            case "releases" -> releases(cib, name);
+            case "releases" -> releases(cib, name, release(command));
+            case "deploy" -> new AppDeploy(cluster, environment, in, out).run(name);
             case AppSpec.MAINTENANCE -> {
                 try (RunLock _ = cluster.lock("app " + command.name())) {
                     new AppMaintenance(cluster, out).run(name, command);
@@ -106,18 +113,38 @@ record AppCommands(
         return Optional.of(Integer.valueOf(number));
     }
 
-    private void releases(Element cib, String name) throws IOException {
+    private void releases(Element cib, String name, Optional<Integer> number) throws IOException {
+        List<History.Release> releases = cluster.local().applications().history().of(name);
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("RELEASE", "TIME", "FILES", "IN USE"));
-        for (History.Release each : cluster.local().applications().history().of(name)) {
+        rows.add(List.of("RELEASE", "TIME", "FILES", "IN USE", "BY", "COMMIT"));
+        String section = "";
+        for (History.Release release : releases) {
+            if (number.orElse(release.number()) != release.number()) {
+                continue;
+            }
+            Optional<Origin> origin = release.origin();
             rows.add(
                     List.of(
-                            Integer.toString(each.number()),
-                            time(each.timeMs()),
-                            String.join(" ", Artifact.digestsIn(each.resources().toString())),
-                            each.isIn(cib) ? "yes" : "no"));
+                            Integer.toString(release.number()),
+                            time(release.timeMs()),
+                            String.join(
+                                    " ",
+                                    origin.map(Origin::digests)
+                                            .orElse(
+                                                    Artifact.digestsIn(
+                                                            release.resources().toString()))),
+                            release.isIn(cib) ? "yes" : "no",
+                            origin.map(known -> known.author().replaceFirst(":[^:]*$", ""))
+                                    .orElse(""),
+                            origin.map(Origin::commit).orElse("")));
+            if (number.isPresent() && origin.isPresent()) {
+                section = "\n" + origin.get().section(name);
+            }
         }
-        out.print(TextTable.of(rows));
+        if (number.isPresent() && rows.size() == 1) {
+            throw new IOException("there is no such release; see: aplomb app releases " + name);
+        }
+        out.print(TextTable.of(rows) + section);
     }
 
     private void jobs(Element cib, String name) throws IOException {

@@ -1,25 +1,34 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.Digest;
 import io.aplomb.base.text.Amounts;
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.FileTrees;
+import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.node.Archive;
 import io.aplomb.platform.node.Delta;
+import io.aplomb.platform.node.Extraction;
+import io.aplomb.platform.node.Manifest;
 import io.aplomb.platform.remote.Ssh;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * The transfer of a bundle through {@code ssh}. The machine keeps the last large bundle as the base
- * of the next {@link Delta}. Its shell assembles the copy, so its version of Aplomb does not
- * matter. Immutable.
+ * of the next {@link Delta}, and its unpacked files for the next {@link Archive} to refer to. Its
+ * shell assembles the copy, so its version of Aplomb does not matter. Immutable.
  *
  * @param cache the machine's directory for the base and its index
  */
@@ -39,10 +48,26 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
      */
     private static final String WRITE = GUARD + "rm -rf \"$2\"; cat >\"$1\"";
 
-    /** Prints the free KiB beside the copy $1, and the index in the cache $2. */
+    /** Prints the free KiB beside the copy $1, and the two indexes in the cache $2. */
     private static final String EXAMINE =
             GUARD
-                    + "echo; echo $(df -k --output=avail \"${1%/*}\" | tail -n 1) $(cat \"$2/index\" 2>/dev/null)";
+                    + "echo; echo $(df -k --output=avail \"${1%/*}\" | tail -n 1),$(cat \"$2/index\" 2>/dev/null),$(cat \"$2/entries\" 2>/dev/null)";
+
+    /**
+     * Makes what {@link #read} has unpacked from the copy $1 the base in the cache $2. It also
+     * removes what lost connections have left.
+     */
+    private static final String KEEP =
+            GUARD
+                    + String.join(
+                            " ",
+                            "cd \"$2\" 2>/dev/null || exit 0; new=new$(printf %s \"$1\" | tr / _); [ -f \"$new.entries\" ] || exit 0;",
+                            "rm -f entries; [ ! -e tree ] || mv -T tree former.$$;",
+                            "mv -T \"$new.d\" tree; mv \"$new.manifest\" manifest; mv \"$new.entries\" entries;",
+                            "setsid -f find . -maxdepth 1 \\( -name 'former.*' -o -name 'new*' -mtime +0 \\) -exec rm -rf {} + </dev/null >/dev/null 2>&1");
+
+    /** The space that an unpacked bundle leaves for the cluster's store. */
+    private static final long RESERVED_BYTES = 512 << 20;
 
     /**
      * Writes the copy $1 from the {@link Instructions}, verifies it, and tries to keep it in $2.
@@ -58,31 +83,79 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
                             "[ \"$(sha256sum <\"$1\")\" = \"$first  -\" ] || { echo the checksum is wrong >&2; exit 1; };",
                             "rm -f \"$2/base\"; mkdir -p \"$2\" && ln \"$1\" \"$2/base\" && mv \"$1.index\" \"$2/index\" || true");
 
-    /** Writes a bundle to a file in a private directory of the machine. */
-    void send(Archive.Content bundle, String copy) throws IOException, InterruptedException {
-        long sizeBytes = Archive.sizeBytes(bundle);
-        if (sizeBytes < Delta.MIN_ARCHIVE_BYTES) {
-            ssh.output(Ssh.script(WRITE, List.of(copy, cache)), bundle::writeTo);
-            return;
+    /** What a machine has of the last bundle: the indexes of its archive and of its manifest. */
+    private record Base(Bytes blocks, Bytes entries) {
+        static final Base NONE = new Base(Bytes.EMPTY, Bytes.EMPTY);
+    }
+
+    /**
+     * Writes a bundle to a file in a private directory of the machine.
+     *
+     * @return whether it is so large that the caller should {@link #keep} it after its use
+     */
+    boolean send(Archive bundle, String copy) throws IOException, InterruptedException {
+        Archive.Content whole = bundle.whole();
+        if (whole.sizeBytes() < Delta.MIN_ARCHIVE_BYTES) {
+            ssh.output(Ssh.script(WRITE, List.of(copy, cache)), whole::writeTo);
+            return false;
         }
-        byte[] index = examine(copy, sizeBytes);
+        Base base = examine(copy, whole.sizeBytes());
         try {
-            assemble(bundle, copy, sizeBytes, index);
+            assemble(bundle.changesFrom(base.entries().toArray()), copy, base.blocks().toArray());
         } catch (IOException failed) {
-            if (index.length == 0) {
+            if (base.blocks().length() == 0) {
                 throw failed;
             }
             // Another command may have replaced the base meanwhile.
             progress.accept("sending all files, after: " + failed.getMessage());
-            assemble(bundle, copy, sizeBytes, new byte[0]);
+            assemble(whole, copy, new byte[0]);
         }
+        return true;
     }
 
-    /** Requires room for the bundle and its files, and returns the base's index. */
-    private byte[] examine(String copy, long sizeBytes) throws IOException, InterruptedException {
-        String[] fields = FileTransfer.lastLine(ssh, EXAMINE, List.of(copy, cache)).split(" ", 2);
+    /**
+     * Unpacks and reads a copy, on the machine that has received it. Its files go into the cache if
+     * there is one, because a hard link cannot lead to another file system.
+     */
+    static Source read(Path copy, String cache) throws IOException {
+        Path directory = Path.of(cache);
+        boolean cached =
+                copy.isAbsolute()
+                        && Files.isDirectory(directory)
+                        && !SystemAccount.controlling(directory).switched()
+                        && directory.toFile().getUsableSpace()
+                                > 2 * Files.size(copy) + RESERVED_BYTES;
+        Path stem = cached ? directory.resolve("new" + copy.toString().replace('/', '_')) : copy;
+        Optional<Source> source =
+                Source.readBundle(
+                        copy,
+                        stem,
+                        Optional.of(
+                                new Extraction.Release(
+                                        directory.resolve("tree"), directory.resolve("manifest"))));
+        if (source.isEmpty()) {
+            Files.deleteIfExists(directory.resolve("entries"));
+            FileTrees.delete(Path.of(stem + ".d"));
+            throw new IOException(
+                    "nothing was changed, because the files that this machine had kept from the last command have changed; repeat the command");
+        }
+        Files.write(
+                Path.of(stem + ".entries"),
+                Base64.getEncoder().encode(Manifest.index(Path.of(stem + ".manifest"))));
+        return source.get();
+    }
+
+    /** Keeps the files of a copy that a command has read, for the next one. */
+    void keep(String copy) throws IOException, InterruptedException {
+        ssh.output(Ssh.script(KEEP, List.of(copy, cache)), Ssh.Input.NONE);
+    }
+
+    /** Requires room for the bundle and its files. */
+    private Base examine(String copy, long sizeBytes) throws IOException, InterruptedException {
+        String[] fields =
+                (FileTransfer.lastLine(ssh, EXAMINE, List.of(copy, cache)) + ",,").split(",", -1);
         try {
-            long freeBytes = Long.parseLong(fields[0]) << 10;
+            long freeBytes = Long.parseLong(fields[0].strip()) << 10;
             if (freeBytes < 2 * sizeBytes) {
                 throw new IOException(
                         "%s has %s free for %s, and %s are needed"
@@ -92,13 +165,15 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
                                         copy,
                                         Amounts.size(2 * sizeBytes)));
             }
-            return Base64.getDecoder().decode(fields.length > 1 ? fields[1] : "");
+            return new Base(
+                    Bytes.of(Base64.getDecoder().decode(fields[1])),
+                    Bytes.of(Base64.getDecoder().decode(fields[2])));
         } catch (IllegalArgumentException _) {
-            return new byte[0];
+            return Base.NONE;
         }
     }
 
-    private void assemble(Archive.Content bundle, String copy, long sizeBytes, byte[] baseIndex)
+    private void assemble(Archive.Content bundle, String copy, byte[] baseIndex)
             throws IOException, InterruptedException {
         ssh.output(
                 Ssh.script(ASSEMBLE, List.of(copy, cache)),
@@ -106,7 +181,7 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
                     MessageDigest digest = Digest.SHA_256.create();
                     Instructions instructions = new Instructions(out, new ByteArrayOutputStream());
                     byte[] index =
-                            new Delta(baseIndex, instructions, sizeBytes, progress)
+                            new Delta(baseIndex, instructions, bundle.sizeBytes(), progress)
                                     .send(
                                             blocks ->
                                                     bundle.writeTo(

@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A command line for {@code ssh}, with the files of this computer that it names. The command gets
@@ -33,6 +33,8 @@ record FileTransfer(
 
     /** The account's profile may print text before the contents. */
     private static final String FETCH = "echo; echo; [ ! -e \"$1\" ] || base64 -w 0 \"$1\"";
+
+    private static final String BUNDLE = "/bundle";
 
     private enum Use {
         READ,
@@ -139,11 +141,21 @@ record FileTransfer(
             throw new IOException(
                     "the shell of %s prints text after a command".formatted(ssh.machine()));
         }
+        BundleTransfer transfer =
+                new BundleTransfer(ssh, BundleTransfer.CACHE, text -> err.println("  " + text));
+        boolean large = false;
+        if (bundle.isPresent()) {
+            err.printf("Sending the files to %s.%n", ssh.machine());
+            large = transfer.send(bundle.get().bundle(), directory + BUNDLE);
+        }
         int code = ssh.attach(aplomb(ssh, send(ssh, directory)));
         List<LocalFile> results = files.stream().filter(each -> each.use() != Use.READ).toList();
         try {
             for (LocalFile each : results) {
                 fetch(ssh, directory, each);
+            }
+            if (large) {
+                transfer.keep(directory + BUNDLE);
             }
             ssh.output(List.of("rm", "-rf", directory), Ssh.Input.NONE);
         } catch (IOException failed) {
@@ -153,25 +165,29 @@ record FileTransfer(
         return code;
     }
 
-    private List<String> aplomb(Ssh ssh, List<String> tokens) {
+    private List<String> aplomb(Ssh ssh, List<String> tokens)
+            throws IOException, InterruptedException {
         String author =
                 new DaemonCluster(ssh.environment(), _ -> {}).author()
                         + bundle.map(source -> ":" + source.file().normalize()).orElse("");
-        return Stream.concat(
-                        Stream.of("env", DaemonCluster.AUTHOR + "=" + author, "aplomb"),
-                        tokens.stream())
-                .toList();
+        List<String> command = new ArrayList<>(List.of("env", DaemonCluster.AUTHOR + "=" + author));
+        if (bundle.isPresent() && invocation.command().equals("apply")) {
+            command.add(
+                    Commits.VARIABLE + "=" + Commits.encode(Commits.of(bundle.get(), Map.of())));
+        }
+        command.add("aplomb");
+        command.addAll(tokens);
+        return command;
     }
 
-    /** Sends the files that the command reads, and returns the arguments that name the copies. */
+    /**
+     * Sends the other files that the command reads, and returns the arguments that name the copies.
+     */
     private List<String> send(Ssh ssh, String directory) throws IOException, InterruptedException {
-        Invocation line = invocation;
-        if (bundle.isPresent()) {
-            err.printf("Sending the files to %s.%n", ssh.machine());
-            new BundleTransfer(ssh, BundleTransfer.CACHE, text -> err.println("  " + text))
-                    .send(bundle.get()::writeBundle, directory + "/bundle");
-            line = line.with(PlatformSpec.BUNDLE + "=" + directory + "/bundle");
-        }
+        Invocation line =
+                bundle.isPresent()
+                        ? invocation.with(PlatformSpec.BUNDLE + "=" + directory + BUNDLE)
+                        : invocation;
         List<String> tokens = new ArrayList<>(line.tokens());
         for (LocalFile each : files) {
             tokens.set(each.index(), each.prefix() + each.copyIn(directory));

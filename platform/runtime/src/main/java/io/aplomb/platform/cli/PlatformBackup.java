@@ -174,7 +174,13 @@ public final class PlatformBackup implements AutoCloseable {
     Source source(Source other) {
         Map<String, Path> paths = new HashMap<>(other.paths());
         paths.replaceAll(source.paths()::getOrDefault);
-        return new Source(other.file(), other.author(), other.contents(), paths);
+        return new Source(
+                other.file(),
+                other.author(),
+                other.contents(),
+                paths,
+                other.lists(),
+                other.facts());
     }
 
     /** Returns the differences between the platform file in the backup and another. */

@@ -65,7 +65,7 @@ public record PlatformCommands(
                 case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);
                 case "apply" -> apply(command, Set.of());
-                case "app" -> new AppCommands(cluster(), environment, out, err).run(command);
+                case "app" -> new AppCommands(cluster(), environment, in, out, err).run(command);
                 case "machine" -> apply(command, Set.copyOf(command.operands()));
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
@@ -111,13 +111,17 @@ public record PlatformCommands(
     }
 
     static Source bundle(Arguments command) throws IOException {
-        return Source.readBundle(Path.of(command.value(PlatformSpec.BUNDLE, "")));
+        return BundleTransfer.read(
+                Path.of(command.value(PlatformSpec.BUNDLE, "")), BundleTransfer.CACHE);
     }
 
     private int plan(Arguments command) throws IOException, InterruptedException {
         Source source = source(command);
         warn(source, err);
         boolean offline = command.has(PlatformSpec.OFFLINE);
+        if (!offline && Files.exists(StateDirectory.of(environment).socket())) {
+            source = source.on(cluster(), requireOwnSite(source));
+        }
         int code = OK;
         for (Platform site :
                 offline ? source.contents().sites() : List.of(requireOwnSite(source))) {
@@ -212,7 +216,9 @@ public record PlatformCommands(
         Platform site = requireOwnSite(source);
         warn(source, err);
         requireDaemon(environment);
+        source = source.on(cluster(), site);
         new Applier(cluster(), source, compile(source, site), options(command), out::println)
+                .withCommits(Commits.of(source, environment))
                 .replace(replaced);
         return OK;
     }

@@ -1,208 +1,169 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.host.account.SystemAccount;
-import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.model.Account;
-import java.io.DataInputStream;
+import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HashSet;
-import java.util.HexFormat;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
- * The form in which a file or directory travels to the machines. Unlike ZIP and tar it has no times
- * and no owners, so equal contents give equal bytes.
+ * A release in the form in which it travels to a machine. Immutable.
  *
- * <p>It begins with the name of the account that may read the copy. Each entry then has its kind in
- * a byte, and its path. A file continues with its size in eight bytes and its contents, and a
- * symbolic link with its target. Texts are in modified UTF-8.
+ * <p>The stream begins with the name of the account that may read the copy. Each entry of the
+ * manifest then has its kind in a byte, and its path. A file continues with its size in eight bytes
+ * and its contents, and a symbolic link with its target. Texts are in modified UTF-8. In place of
+ * entries that the receiver has in an earlier release, there is a {@link #KEPT} record.
+ *
+ * @param trees the places of the files, each with its path in the manifest as its name
  */
-public final class Archive {
-    private static final int DIRECTORY = 'd';
-    private static final int FILE = 'f';
-    private static final int PROGRAM = 'x';
-    private static final int LINK = 'l';
+public record Archive(Manifest manifest, List<SourceTree> trees) {
+    /**
+     * The number of an entry in the earlier manifest and a count of entries, in four bytes each.
+     */
+    static final int KEPT = 'k';
 
-    /** The digest names versions, and is no defense against an attacker: only root can upload. */
-    private static final int DIGEST_BYTES = 8;
+    /** The digest, with which a stream ends if it may have such records. */
+    static final int DIGEST = 'e';
 
     private static final int BUFFER_BYTES = 64 << 10;
 
-    private Archive() {}
-
-    /** An archive that is produced each time that it is written. */
+    /** Bytes that are produced each time that they are written. */
     public interface Content {
-        /** Writes the archive, and leaves the stream open. */
+        /** Returns their number, or an estimate. */
+        long sizeBytes();
+
+        /** Writes them, and leaves the stream open. */
         void writeTo(OutputStream out) throws IOException;
     }
 
     /** Returns the archive of a file or directory. */
-    public static Content of(SourceTree source, String reader) {
-        return out -> write(source, reader, out);
+    public static Archive of(FileList files, String reader) {
+        return new Archive(new Manifest(reader, files.entries()), List.of(files.tree()));
     }
 
-    /** Returns the digest of the archive of a file or directory. */
-    public static String digest(SourceTree source, String reader) throws IOException {
-        return digest(of(source, reader));
+    /** Returns an archive for root that has some trees, each in a directory of its own. */
+    public static Archive of(Map<String, FileList> directories) {
+        List<Manifest.Entry> entries = new ArrayList<>();
+        List<SourceTree> trees = new ArrayList<>();
+        directories.forEach(
+                (name, files) -> {
+                    entries.add(Manifest.Entry.directory(name));
+                    files.entries()
+                            .forEach(entry -> entries.add(entry.at(name + "/" + entry.path())));
+                    trees.add(
+                            new SourceTree(
+                                    files.tree().path(), name + "/" + files.tree().name(), false));
+                });
+        return new Archive(new Manifest(Account.ROOT.name(), entries), trees);
     }
 
-    /** Returns the digest of an archive. */
-    public static String digest(Content archive) throws IOException {
-        DigestOutputStream out = digesting();
-        archive.writeTo(out);
-        return text(out);
+    /** Returns the size of all files. */
+    public long totalBytes() {
+        return manifest.entries().stream().mapToLong(Manifest.Entry::sizeBytes).sum();
     }
 
-    /** Returns the size of an archive, for which it is produced once. */
-    public static long sizeBytes(Content archive) throws IOException {
-        var counter =
-                new OutputStream() {
-                    long count;
-
-                    @Override
-                    public void write(int single) {
-                        count++;
-                    }
-
-                    @Override
-                    public void write(byte[] bytes, int from, int length) {
-                        count += length;
-                    }
-                };
-        archive.writeTo(counter);
-        return counter.count;
-    }
-
-    private static DigestOutputStream digesting() {
-        try {
-            return new DigestOutputStream(
-                    OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
-    }
-
-    private static String text(DigestOutputStream out) {
-        return HexFormat.of().formatHex(out.getMessageDigest().digest(), 0, DIGEST_BYTES);
-    }
-
-    static void write(SourceTree source, String reader, OutputStream target) throws IOException {
-        write(List.of(source), reader, target);
-    }
-
-    static void write(List<SourceTree> sources, String reader, OutputStream target)
-            throws IOException {
-        DataOutputStream out = new DataOutputStream(target);
-        out.writeUTF(reader);
-        for (SourceTree source : sources) {
-            source.walk(new Writer(out));
-        }
-    }
-
-    /** Writes an archive for root that has some trees, each in a directory of its own. */
-    public static void write(Map<String, SourceTree> directories, OutputStream target)
-            throws IOException {
-        DataOutputStream out = new DataOutputStream(target);
-        out.writeUTF(Account.ROOT.name());
-        Writer writer = new Writer(out);
-        for (Map.Entry<String, SourceTree> each : directories.entrySet()) {
-            writer.directory(Path.of(each.getKey()));
-            SourceTree tree = each.getValue();
-            new SourceTree(tree.path(), each.getKey() + "/" + tree.name(), tree.filtered())
-                    .walk(writer);
-        }
-    }
-
-    private record Writer(DataOutputStream out) implements SourceTree.Visitor {
-        private void begin(int kind, Path entry) throws IOException {
-            out.writeByte(kind);
-            out.writeUTF(entry.toString());
-        }
-
-        @Override
-        public void directory(Path entry) throws IOException {
-            begin(DIRECTORY, entry);
-        }
-
-        @Override
-        public void file(Path entry, boolean executable, long sizeBytes, InputStream contents)
-                throws IOException {
-            begin(executable ? PROGRAM : FILE, entry);
-            out.writeLong(sizeBytes);
-            copy(contents, out, sizeBytes);
-        }
-
-        @Override
-        public void link(Path entry, Path target) throws IOException {
-            begin(LINK, entry);
-            out.writeUTF(target.toString());
-        }
+    /** Returns the stream for a receiver that has no earlier release. */
+    public Content whole() {
+        return changesFrom(new byte[0]);
     }
 
     /**
-     * Extracts an archive into an empty, private directory, without flushing it to disk. The files
-     * stay root's, except a certificate for {@code nobody}. Only the reader's group can then enter
-     * the directory.
+     * Returns the stream for a receiver that has an earlier release.
+     *
+     * @param index the {@link Manifest#index} of that
      */
-    public static void extract(InputStream archive, Path directory) throws IOException {
-        DataInputStream in = new DataInputStream(archive);
-        String name = in.readUTF();
-        SystemAccount reader =
-                LocalSystem.firstExisting(
-                        name.equals(Artifact.DATA_PLANE) ? List.of(name, "nobody") : List.of(name));
-        Set<Path> directories = new HashSet<>(Set.of(directory));
-        for (int kind = in.read(); kind >= 0; kind = in.read()) {
-            Path path = directory.resolve(in.readUTF()).normalize();
-            if (!directories.contains(path.getParent())) {
-                throw new IOException("the archive has a path outside its directory");
+    public Content changesFrom(byte[] index) {
+        Map<Long, Integer> numbers = new HashMap<>();
+        for (ByteBuffer buffer = ByteBuffer.wrap(index); buffer.remaining() >= Long.BYTES; ) {
+            int number = buffer.position() / Long.BYTES;
+            numbers.put(buffer.getLong(), number);
+        }
+        int[] kept = new int[manifest.entries().size()];
+        long changedBytes = 0;
+        int last = -1;
+        for (int i = 0; i < kept.length; i++) {
+            Manifest.Entry entry = manifest.entries().get(i);
+            int number = numbers.getOrDefault(entry.fingerprint(), -1);
+            // The receiver reads its manifest only once.
+            kept[i] = number > last ? number : -1;
+            last = Math.max(last, number);
+            changedBytes += kept[i] < 0 ? entry.path().length() + entry.sizeBytes() : 0;
+        }
+        long sizeBytes = changedBytes;
+        return new Content() {
+            @Override
+            public long sizeBytes() {
+                return sizeBytes;
             }
-            switch (kind) {
-                case LINK -> Files.createSymbolicLink(path, Path.of(in.readUTF()));
-                case DIRECTORY -> directories.add(permit(Files.createDirectory(path), "rwxr-xr-x"));
-                default -> {
-                    extractFile(in, path, kind == FILE ? "rw-r--r--" : "rwxr-xr-x");
-                    if (name.equals(Artifact.DATA_PLANE)) {
-                        LocalSystem.excludeSharedGroup(path, reader);
-                    }
+
+            @Override
+            public void writeTo(OutputStream target) throws IOException {
+                DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target));
+                write(kept, out);
+                if (index.length > 0) {
+                    out.writeByte(DIGEST);
+                    out.writeUTF(manifest.digest());
                 }
+                out.flush();
+            }
+        };
+    }
+
+    private void write(int[] kept, DataOutputStream out) throws IOException {
+        out.writeUTF(manifest.reader());
+        try (SourceTree.Opener opener = new SourceTree.Opener()) {
+            for (int i = 0; i < kept.length; ) {
+                int first = i++;
+                if (kept[first] < 0) {
+                    write(manifest.entries().get(first), opener, out);
+                    continue;
+                }
+                while (i < kept.length && kept[i] == kept[i - 1] + 1) {
+                    i++;
+                }
+                out.writeByte(KEPT);
+                out.writeInt(kept[first]);
+                out.writeInt(i - first);
             }
         }
-        if (reader.switched()) {
-            Files.setAttribute(directory, "unix:gid", reader.gid());
-            permit(directory, "rwxr-x---");
-        }
     }
 
-    private static void extractFile(DataInputStream in, Path path, String permissions)
+    private void write(Manifest.Entry entry, SourceTree.Opener opener, DataOutputStream out)
             throws IOException {
-        try (FileChannel file =
-                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            copy(in, Channels.newOutputStream(file), in.readLong());
-            permit(path, permissions);
+        out.writeByte(entry.kind().code);
+        out.writeUTF(entry.path());
+        if (entry.kind() == Manifest.Kind.LINK) {
+            out.writeUTF(entry.value());
+        } else if (entry.kind().hasContents()) {
+            SourceTree tree =
+                    trees.stream()
+                            .filter(candidate -> entry.isAtOrBelow(candidate.name()))
+                            .findFirst()
+                            .orElseThrow();
+            try (SeekableByteChannel contents =
+                    opener.open(
+                            Path.of(tree.path() + entry.path().substring(tree.name().length())))) {
+                if (contents.size() != entry.sizeBytes()) {
+                    throw new IOException(Releases.CHANGED);
+                }
+                out.writeLong(entry.sizeBytes());
+                copy(Channels.newInputStream(contents), out, entry.sizeBytes());
+            }
         }
     }
 
-    private static Path permit(Path path, String permissions) throws IOException {
-        return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
-    }
-
-    private static void copy(InputStream in, OutputStream out, long size) throws IOException {
-        for (long left = size; left > 0; ) {
+    static void copy(InputStream in, OutputStream out, long sizeBytes) throws IOException {
+        for (long left = sizeBytes; left > 0; ) {
             byte[] part = in.readNBytes((int) Math.min(left, BUFFER_BYTES));
             if (part.length == 0) {
                 throw new EOFException("a file is shorter than it was");

@@ -5,6 +5,7 @@ import io.aplomb.base.text.Amounts;
 import io.aplomb.host.time.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,6 +43,12 @@ public final class Delta {
     private long copyOffset;
     private long copyBytes;
 
+    /** The source of an archive's bytes. */
+    public interface Writer {
+        /** Writes them, and leaves the stream open. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     /** The archive that is being assembled on the machine. */
     public interface Target {
         /** Appends the first bytes of an array. */
@@ -70,7 +77,7 @@ public final class Delta {
     }
 
     /** Sends the archive, and returns its index. */
-    public byte[] send(Archive.Content archive) throws IOException {
+    public byte[] send(Writer archive) throws IOException {
         try (Blocks blocks = new Blocks(this::sendBlock)) {
             archive.writeTo(blocks);
         }

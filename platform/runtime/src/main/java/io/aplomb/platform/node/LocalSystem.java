@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The questions and small changes of the platform commands that concern this machine. */
 final class LocalSystem {
@@ -51,6 +52,7 @@ final class LocalSystem {
                     ? UserDatabase.user(account[0]).isPresent()
                     : Accounts.exists(account[0], Integer.parseInt(account[1]));
         }
+
         if (!sign.startsWith("/")) {
             return ProcessRunner.find(sign, SystemPrograms.SEARCH_PATH).isPresent();
         }
@@ -58,6 +60,17 @@ final class LocalSystem {
         return glob.matches()
                 ? hasMatch(Path.of(glob.group(1) + "/"), glob.group(2), glob.group(3))
                 : Files.exists(Path.of(sign));
+    }
+
+    /** Returns the lines of os-release(5) that name the operating system and its release. */
+    static String systemRelease() throws IOException {
+        Path file = Path.of("/etc/os-release");
+        return Files.exists(file)
+                ? Files.readString(file)
+                        .lines()
+                        .filter(line -> line.startsWith("ID=") || line.startsWith("VERSION_ID="))
+                        .collect(Collectors.joining("\n"))
+                : "";
     }
 
     private static boolean hasMatch(Path parent, String glob, String rest) {

@@ -65,6 +65,8 @@ public record MachineClient(Transport transport, String machine) {
             new Operation<>("platform.signs", String[].class, String[].class);
     static final Operation<Empty, String[]> UNTESTED =
             new Operation<>("platform.untested", Empty.class, String[].class);
+    static final Operation<Empty, String> SYSTEM =
+            new Operation<>("platform.system", Empty.class, String.class);
     static final Operation<Chunk, Empty> APPEND = Operation.of("platform.append", Chunk.class);
     static final Operation<UploadStart, Bytes> BEGIN_UPLOAD =
             new Operation<>("platform.begin-upload", UploadStart.class, Bytes.class);
@@ -74,7 +76,8 @@ public record MachineClient(Transport transport, String machine) {
             Operation.of("platform.end-upload", UploadEnd.class);
     static final Operation<String, Unpacking.Status> UNPACKING =
             new Operation<>("platform.unpacking", String.class, Unpacking.Status.class);
-    static final Operation<String, Empty> UNPACK = Operation.of("platform.unpack", String.class);
+    static final Operation<String, Bytes> LAST_RELEASE =
+            new Operation<>("platform.last-release", String.class, Bytes.class);
     static final Operation<String[], Empty> PRUNE = Operation.of("platform.prune", String[].class);
     static final Operation<NewAccount, Empty> ACCOUNT =
             Operation.of("platform.account", NewAccount.class);
@@ -263,8 +266,13 @@ public record MachineClient(Transport transport, String machine) {
         return List.of(transport.call(machine, UNTESTED, EMPTY));
     }
 
+    /** Returns the lines of os-release(5) that name the operating system and its release. */
+    public String system() throws IOException {
+        return transport.call(machine, SYSTEM, EMPTY);
+    }
+
     /** Copies a file or directory to the machine, where it appears completely or not at all. */
-    public void upload(Archive.Content archive, Artifact artifact, Consumer<String> progress)
+    public void upload(Archive archive, Artifact artifact, Consumer<String> progress)
             throws IOException, InterruptedException {
         new Upload(this, artifact, SystemClock::nowMs).run(archive, progress);
     }

@@ -57,6 +57,7 @@ public final class PlatformService implements DaemonService {
                 .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
                 .onVoid(MachineClient.SECRET_FILE, LocalSystem::createSecretFile)
                 .on(MachineClient.CHECK, page -> new MachineClient.Problem(LocalSystem.check(page)))
+                .on(MachineClient.SYSTEM, _ -> LocalSystem.systemRelease())
                 .on(MachineClient.CHECK_ADDRESS, PlatformService::checkAddress)
                 .on(MachineClient.CONNECTIONS, TcpTable::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);

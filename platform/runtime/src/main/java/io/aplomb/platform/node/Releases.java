@@ -1,15 +1,18 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.base.Bytes;
+import io.aplomb.base.hash.Digest;
 import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Build;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,43 +21,53 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The directory in which a machine keeps the copies of applications, by digest. Thread-safe.
  *
- * <p>A <em>series</em> is the successive versions of one local path. Its last large archive stays
- * as the base of the next {@link Delta}, in the file {@code DIGEST.SERIES}, with its index in
- * {@code DIGEST.SERIES.index}.
+ * <p>A <em>series</em> is the successive versions of one local path. Its last archive stays as the
+ * base of the next {@link Delta}, in the file {@code DIGEST.SERIES}, with its index in {@code
+ * DIGEST.SERIES.index}. The next release links its unchanged files to that release, whose {@link
+ * Manifest} is {@code DIGEST.manifest}.
  */
-final class Releases {
+public final class Releases {
     static final String CHANGED = "the files have changed while they were being copied";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Releases.class);
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
 
     private static final int DELETE_LIMIT_S = 120;
 
-    /** The name of a release, of a base or of an index. The group is the digest. */
+    /**
+     * The name of a release, of its manifest, of a base or of an index. The group is the digest.
+     */
     private static final Pattern COMPLETE =
-            Pattern.compile("(%1$s)(?:\\.%1$s(?:\\.index)?)?".formatted(DIGEST));
+            Pattern.compile("(%1$s)(?:\\.manifest|\\.%1$s(?:\\.index)?)?".formatted(DIGEST));
 
     /** The space that a copy leaves for the logs and the cluster's state. */
     private static final long RESERVED_BYTES = 128 << 20;
 
-    /** Each flush waits for the disk, so for more files the whole file system is flushed once. */
-    private static final int MAX_SINGLE_FLUSHES = 2_000;
+    private static final String REMOVED = ".removed";
 
     private static final int RECEIVED_CHUNK_BYTES = 64 << 10;
 
@@ -63,8 +76,38 @@ final class Releases {
     /** By digest, until the next {@link #prune}. */
     private final Map<String, Unpacking> unpackings = new ConcurrentHashMap<>();
 
+    /** Runs the removal of what {@link #prune} has renamed. */
+    private final Executor removals;
+
+    private final Object removing = new Object();
+
     Releases(Path root) {
+        this(root, Thread::startVirtualThread);
+    }
+
+    Releases(Path root, Executor removals) {
         this.root = root;
+        this.removals = removals;
+    }
+
+    /** Returns this machine's release of a digest, which need not exist. */
+    public static Extraction.Release local(String digest) throws IOException {
+        return new Releases(Path.of(Artifact.RELEASES)).release(digest);
+    }
+
+    private Extraction.Release release(String digest) throws IOException {
+        return new Extraction.Release(path(digest, ""), path(digest, ".manifest"));
+    }
+
+    /** Returns the release from which the next one of a series takes its unchanged files. */
+    private Optional<Extraction.Release> last(String series) throws IOException {
+        Optional<Path> base = base(series);
+        return base.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        release(
+                                String.valueOf(base.get().getFileName())
+                                        .replace("." + series, "")));
     }
 
     private Path path(String digest, String suffix) throws IOException {
@@ -84,7 +127,12 @@ final class Releases {
                 .onVoid(MachineClient.APPEND_RANGE, this::appendRange)
                 .onVoid(MachineClient.END_UPLOAD, this::end)
                 .on(MachineClient.UNPACKING, this::status)
-                .onVoid(MachineClient.UNPACK, this::unpack);
+                .on(
+                        MachineClient.LAST_RELEASE,
+                        series ->
+                                last(series)
+                                        .map(release -> Bytes.of(release.index()))
+                                        .orElse(Bytes.EMPTY));
     }
 
     /** Begins an archive if there is room for it and its files, and returns the base's index. */
@@ -104,6 +152,9 @@ final class Releases {
     private Optional<Path> base(String series) throws IOException {
         if (!DIGEST.matcher(series).matches()) {
             throw new IOException("'%s' is not a series".formatted(series));
+        }
+        if (!Files.isDirectory(root)) {
+            return Optional.empty();
         }
         try (Stream<Path> files = Files.list(root)) {
             return files.filter(file -> file.toString().endsWith("." + series)).findFirst();
@@ -133,12 +184,13 @@ final class Releases {
     /** Starts to unpack a complete archive, which then becomes the base. */
     private synchronized void end(MachineClient.UploadEnd upload) throws IOException {
         stopUnpacking(upload.digest());
+        Optional<Extraction.Release> last = last(upload.series());
         Optional<Path> former = base(upload.series());
         if (former.isPresent()) {
             delete(index(former.get()));
             delete(former.get());
         }
-        unpackings.put(upload.digest(), new Unpacking(input -> unpackAsBase(upload, input)));
+        unpackings.put(upload.digest(), new Unpacking(input -> unpackAsBase(upload, last, input)));
     }
 
     private Unpacking.Status status(String digest) throws IOException, InterruptedException {
@@ -157,11 +209,14 @@ final class Releases {
         }
     }
 
-    private boolean unpackAsBase(MachineClient.UploadEnd upload, Unpacking.Input input)
+    private boolean unpackAsBase(
+            MachineClient.UploadEnd upload,
+            Optional<Extraction.Release> last,
+            Unpacking.Input input)
             throws IOException, InterruptedException {
         Path archive = path(upload.digest(), ".archive");
         try {
-            if (!extract(upload.digest(), input)) {
+            if (!extract(upload.digest(), last, input)) {
                 return false;
             }
             Path base = Files.move(archive, path(upload.digest(), "." + upload.series()));
@@ -188,18 +243,13 @@ final class Releases {
 
     /** Writes the archive from which a release was unpacked. */
     void send(Artifact artifact, OutputStream out) throws IOException {
+        List<Manifest.Entry> entries = new ArrayList<>();
         List<SourceTree> trees = new ArrayList<>();
-        try (Stream<Path> entries = Files.list(path(artifact.digest(), "").toRealPath())) {
-            entries.sorted()
-                    .forEach(
-                            entry ->
-                                    trees.add(
-                                            new SourceTree(
-                                                    entry,
-                                                    String.valueOf(entry.getFileName()),
-                                                    false)));
+        for (Path top : FileTrees.children(path(artifact.digest(), "").toRealPath())) {
+            trees.add(new SourceTree(top, String.valueOf(top.getFileName()), false));
+            entries.addAll(FileList.scan(trees.getLast(), HashCache.none()).entries());
         }
-        Archive.write(trees, artifact.reader(), out);
+        new Archive(new Manifest(artifact.reader(), entries), trees).whole().writeTo(out);
     }
 
     /** Reads what another machine's {@link #send} writes, verifies it, and unpacks it. */
@@ -221,7 +271,10 @@ final class Releases {
     /** Verifies a complete archive, and turns it into the directory of its digest. */
     private synchronized void unpack(String digest) throws IOException, InterruptedException {
         try {
-            if (!extract(digest, file -> new BufferedInputStream(Files.newInputStream(file)))) {
+            if (!extract(
+                    digest,
+                    Optional.empty(),
+                    file -> new BufferedInputStream(Files.newInputStream(file)))) {
                 throw new IOException(CHANGED);
             }
         } finally {
@@ -230,45 +283,43 @@ final class Releases {
     }
 
     /** Extracts an archive, or returns false if its digest is wrong. */
-    private boolean extract(String digest, Unpacking.Input input)
+    private boolean extract(String digest, Optional<Extraction.Release> base, Unpacking.Input input)
             throws IOException, InterruptedException {
         Path archive = path(digest, ".archive");
-        Path partial = path(digest, ".partial");
-        try (InputStream in = input.open(archive)) {
-            if (!Archive.digest(in::transferTo).equals(digest)) {
-                return false;
-            }
-        }
-        delete(partial);
+        Extraction.Release partial =
+                new Extraction.Release(path(digest, ".partial"), path(digest, ".partial-manifest"));
+        delete(partial.directory());
+        delete(partial.manifest());
         Files.createDirectory(
-                partial,
+                partial.directory(),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try (InputStream in = input.open(archive)) {
-            Archive.extract(in, partial);
+            Extraction extraction = new Extraction(partial, base);
+            Optional<String> found = extraction.run(in);
+            if (found.isEmpty()
+                    || !(found.get().equals(digest) || formerDigest(archive).equals(digest))) {
+                return false;
+            }
+            extraction.flush();
+            Extraction.Release release = release(digest);
+            delete(release.directory());
+            Files.move(partial.manifest(), release.manifest(), StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.rename(partial.directory(), release.directory());
+            return true;
+        } catch (EOFException _) {
+            // A damaged base of the delta can leave any bytes in the archive.
+            return false;
+        } finally {
+            delete(partial.directory());
+            delete(partial.manifest());
         }
-        flush(partial);
-        delete(path(digest, ""));
-        AtomicFile.rename(partial, path(digest, ""));
-        return true;
     }
 
-    private static void flush(Path tree) throws IOException, InterruptedException {
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(tree)) {
-            files =
-                    all.filter(file -> !Files.isSymbolicLink(file))
-                            .limit(MAX_SINGLE_FLUSHES + 1)
-                            .toList();
-        }
-        if (files.size() > MAX_SINGLE_FLUSHES) {
-            SystemPrograms.run("sync", "-f", tree.toString());
-            return;
-        }
-        for (Path file : files) {
-            try (FileChannel channel = FileChannel.open(file)) {
-                channel.force(true);
-            }
-        }
+    /** Returns the digest that version 1.0.0-rc2 gave a release, which is that of its archive. */
+    private static String formerDigest(Path archive) throws IOException {
+        MessageDigest hash = Digest.SHA_256.create();
+        Files.copy(archive, new DigestOutputStream(OutputStream.nullOutputStream(), hash));
+        return Manifest.text(hash);
     }
 
     /** Creates the empty directory of a build, which belongs to the application's account. */
@@ -293,6 +344,7 @@ final class Releases {
 
     /**
      * Removes the other releases, the remains of interrupted copies, and copies that all can read.
+     * It returns once they have been renamed.
      */
     synchronized void prune(Set<String> kept) throws IOException {
         if (!Files.isDirectory(root)) {
@@ -309,13 +361,26 @@ final class Releases {
             String name = root.relativize(each).toString();
             Matcher complete = COMPLETE.matcher(name);
             boolean wanted = complete.matches() && kept.contains(complete.group(1));
-            if (DIGEST.matcher(name).lookingAt() && (!wanted || isPublic(each))) {
+            if (DIGEST.matcher(name).lookingAt()
+                    && !name.endsWith(REMOVED)
+                    && (!wanted || isPublic(each))) {
                 // Under its digest, a release is complete or absent.
-                Path doomed = each.resolveSibling(name + ".removed");
-                delete(doomed);
-                if (Files.exists(each)) {
-                    delete(Files.move(each, doomed));
+                Files.move(each, each.resolveSibling(UUID.randomUUID() + REMOVED));
+            }
+        }
+        removals.execute(this::deleteRemoved);
+    }
+
+    private void deleteRemoved() {
+        synchronized (removing) {
+            try {
+                for (Path file : FileTrees.children(root)) {
+                    if (file.toString().endsWith(REMOVED)) {
+                        delete(file);
+                    }
                 }
+            } catch (IOException failed) {
+                LOG.warn("cannot remove a former release: {}", failed.getMessage());
             }
         }
     }

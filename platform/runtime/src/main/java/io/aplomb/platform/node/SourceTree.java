@@ -1,7 +1,10 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.base.hash.Digest;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -15,12 +18,15 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The local file or directory of which a release is made. It may belong to another account, so no
@@ -32,125 +38,106 @@ import java.util.stream.Collectors;
  * @param filtered whether {@code .git}, and what the ignore file names, are left out
  */
 public record SourceTree(Path path, String name, boolean filtered) {
-    private static final String OWN_IGNORE_FILE = ".aplombignore";
+    static final String OWN_IGNORE_FILE = ".aplombignore";
 
     /** The ignore files. Only the first that the top directory has is read. */
     private static final List<String> IGNORE_FILES = List.of(OWN_IGNORE_FILE, ".gitignore");
 
+    /** The character that stands for bytes which are not UTF-8. */
+    private static final String REPLACEMENT = Character.toString(0xFFFD);
+
     /** An ignore file is read into memory. */
     private static final int MAX_IGNORE_BYTES = 1 << 20;
 
-    /** The paths that fit on the line of a warning. */
-    private static final int MAX_LISTED = 8;
+    /** The receivers of one walk. */
+    private record Walk(
+            HashCache cache, Consumer<Manifest.Entry> entries, Consumer<Path> omitted) {}
 
-    /** The receiver of the entries. A directory comes before its contents, which are sorted. */
-    interface Visitor {
-        void directory(Path entry) throws IOException;
+    /**
+     * The opening of files without following a link. It keeps the last directory open. Not
+     * thread-safe.
+     */
+    static final class Opener implements Closeable {
+        private @Nullable SecureDirectoryStream<Path> directory;
+        private @Nullable Path directoryPath;
 
-        void file(Path entry, boolean executable, long sizeBytes, InputStream contents)
-                throws IOException;
-
-        void link(Path entry, Path target) throws IOException;
-
-        /** Receives an entry that the ignore file names, but not its contents. */
-        default void ignored(Path entry) {}
-    }
-
-    /** The collector of the entries that cause a warning. */
-    private record Findings(List<Path> settings, List<Path> omitted) implements Visitor {
-        @Override
-        public void directory(Path entry) {}
-
-        @Override
-        public void file(Path entry, boolean executable, long sizeBytes, InputStream contents) {
-            if (entry.endsWith(".env") || entry.endsWith(".env.local")) {
-                settings.add(entry);
+        SeekableByteChannel open(Path file) throws IOException {
+            SecureDirectoryStream<Path> parent = directory;
+            if (parent == null || !Objects.equals(directoryPath, file.getParent())) {
+                close();
+                parent = openParent(file);
+                directory = parent;
+                directoryPath = file.getParent();
             }
+            return read(parent, Objects.requireNonNull(file.getFileName()));
         }
 
         @Override
-        public void link(Path entry, Path target) {}
-
-        @Override
-        public void ignored(Path entry) {
-            omitted.add(entry);
+        public void close() throws IOException {
+            if (directory != null) {
+                directory.close();
+                directory = null;
+            }
         }
     }
 
     /**
-     * Returns warnings about files that may be copied, or left out, by mistake.
-     *
-     * @throws IOException if the tree cannot be copied
+     * Reports the entries, and the paths that the ignore file names. A directory comes before its
+     * contents, which are sorted.
      */
-    public List<String> warnings() throws IOException {
-        Findings found = new Findings(new ArrayList<>(), new ArrayList<>());
-        walk(found);
-        List<String> warnings = new ArrayList<>();
-        if (!found.settings().isEmpty()) {
-            warnings.add(
-                    "the release contains %s; if these are a developer's settings, name the file in %s/%s"
-                            .formatted(listed(found.settings()), name, OWN_IGNORE_FILE));
-        }
-        if (!found.omitted().isEmpty()
-                && !Files.exists(path.resolve(OWN_IGNORE_FILE), LinkOption.NOFOLLOW_LINKS)) {
-            warnings.add(
-                    ".gitignore keeps %s out of the release; to choose what is left out, write %s/%s"
-                            .formatted(listed(found.omitted()), name, OWN_IGNORE_FILE));
-        }
-        return warnings;
-    }
-
-    /** Returns whether the release has an existing file, given by its absolute path. */
-    public boolean includes(Path file) throws IOException {
-        if (!file.startsWith(path)) {
-            return false;
-        }
-        Findings found = new Findings(new ArrayList<>(), new ArrayList<>());
-        walk(found);
-        return found.omitted().stream()
-                .noneMatch(Path.of(name).resolve(path.relativize(file))::startsWith);
-    }
-
-    private static String listed(List<Path> entries) {
-        String rest =
-                entries.size() > MAX_LISTED
-                        ? " and %d more".formatted(entries.size() - MAX_LISTED)
-                        : "";
-        return entries.stream()
-                .sorted(Comparator.comparingInt(Path::getNameCount))
-                .limit(MAX_LISTED)
-                .map(Path::toString)
-                .collect(Collectors.joining(", ", "", rest));
-    }
-
-    void walk(Visitor visitor) throws IOException {
-        try (DirectoryStream<Path> root = Files.newDirectoryStream(Path.of("/"))) {
-            if (!(root instanceof SecureDirectoryStream<Path> secure)) {
-                throw new IOException(
-                        "this system cannot read a directory without following links");
-            }
-            descend(secure, 0, visitor);
+    void walk(HashCache cache, Consumer<Manifest.Entry> entries, Consumer<Path> omitted)
+            throws IOException {
+        try (SecureDirectoryStream<Path> parent = openParent(path)) {
+            visit(parent, path, IgnoreRules.NONE, new Walk(cache, entries, omitted));
         } catch (DirectoryIteratorException unreadable) {
             throw new IOException(
                     "cannot read " + path + ": " + unreadable.getMessage(), unreadable);
         }
     }
 
-    private void descend(SecureDirectoryStream<Path> directory, int depth, Visitor visitor)
-            throws IOException {
-        Path next = path.getName(depth);
+    /**
+     * Opens the directory of a file. Neither the file nor a directory on its path may be a link.
+     */
+    private static SecureDirectoryStream<Path> openParent(Path file) throws IOException {
+        try (DirectoryStream<Path> root = Files.newDirectoryStream(Path.of("/"))) {
+            if (!(root instanceof SecureDirectoryStream<Path> secure)) {
+                throw new IOException(
+                        "this system cannot read a directory without following links");
+            }
+            return descend(secure, file, 0);
+        }
+    }
+
+    private static SecureDirectoryStream<Path> descend(
+            SecureDirectoryStream<Path> directory, Path file, int depth) throws IOException {
+        Path next = file.getName(depth);
         if (attributes(directory, next).isSymbolicLink()) {
             throw new IOException(
                     "/%s is a symbolic link that another account can change; name its target in the platform file"
-                            .formatted(path.subpath(0, depth + 1)));
-        } else if (depth == path.getNameCount() - 1) {
-            visit(directory, path, IgnoreRules.NONE, visitor);
-        } else {
-            try (SecureDirectoryStream<Path> inner =
-                    directory.newDirectoryStream(next, LinkOption.NOFOLLOW_LINKS)) {
-                descend(inner, depth + 1, visitor);
-            }
+                            .formatted(file.subpath(0, depth + 1)));
+        } else if (depth == file.getNameCount() - 1) {
+            return directory.newDirectoryStream(Path.of("."), LinkOption.NOFOLLOW_LINKS);
         }
+        try (SecureDirectoryStream<Path> inner =
+                directory.newDirectoryStream(next, LinkOption.NOFOLLOW_LINKS)) {
+            return descend(inner, file, depth + 1);
+        }
+    }
+
+    private static SeekableByteChannel read(SecureDirectoryStream<Path> directory, Path name)
+            throws IOException {
+        return directory.newByteChannel(
+                name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+    }
+
+    private static String hash(SecureDirectoryStream<Path> directory, Path name, long sizeBytes)
+            throws IOException {
+        MessageDigest hash = Digest.SHA_256.create();
+        try (InputStream in = Channels.newInputStream(read(directory, name))) {
+            Archive.copy(
+                    in, new DigestOutputStream(OutputStream.nullOutputStream(), hash), sizeBytes);
+        }
+        return HexFormat.of().formatHex(hash.digest());
     }
 
     private static PosixFileAttributes attributes(SecureDirectoryStream<Path> directory, Path file)
@@ -171,11 +158,7 @@ public record SourceTree(Path path, String name, boolean filtered) {
             if (!attributes.isRegularFile() || attributes.size() > MAX_IGNORE_BYTES) {
                 throw new IOException(file + " must be a regular file of at most 1 MiB");
             }
-            try (InputStream in =
-                    Channels.newInputStream(
-                            top.newByteChannel(
-                                    Path.of(candidate),
-                                    Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)))) {
+            try (InputStream in = Channels.newInputStream(read(top, Path.of(candidate)))) {
                 return IgnoreRules.parse(
                         file, new String(in.readNBytes(MAX_IGNORE_BYTES), StandardCharsets.UTF_8));
             }
@@ -183,21 +166,26 @@ public record SourceTree(Path path, String name, boolean filtered) {
         return IgnoreRules.NONE;
     }
 
-    private void visit(
-            SecureDirectoryStream<Path> parent, Path file, IgnoreRules rules, Visitor visitor)
+    private void visit(SecureDirectoryStream<Path> parent, Path file, IgnoreRules rules, Walk walk)
             throws IOException {
         Path last = Objects.requireNonNull(file.getFileName());
         Path relative = path.relativize(file);
         Path entry = Path.of(name).resolve(relative);
+        String text = entry.toString();
         PosixFileAttributes attributes = attributes(parent, last);
         // The ignore files stay, so that a copy of the release gives the same release again.
         if (rules.ignores(relative, attributes.isDirectory())
                 && !IGNORE_FILES.contains(relative.toString())) {
-            visitor.ignored(entry);
+            walk.omitted().accept(entry);
+        } else if (text.contains(REPLACEMENT) && !entry.equals(Path.of(text))) {
+            throw new IOException("the name of " + file + " is not valid UTF-8; rename it");
         } else if (attributes.isSymbolicLink()) {
-            visitor.link(entry, target(file));
+            walk.entries()
+                    .accept(
+                            new Manifest.Entry(
+                                    Manifest.Kind.LINK, text, 0, target(file).toString()));
         } else if (attributes.isDirectory()) {
-            visitor.directory(entry);
+            walk.entries().accept(Manifest.Entry.directory(text));
             try (SecureDirectoryStream<Path> directory =
                     parent.newDirectoryStream(last, LinkOption.NOFOLLOW_LINKS)) {
                 List<Path> children = new ArrayList<>();
@@ -206,17 +194,22 @@ public record SourceTree(Path path, String name, boolean filtered) {
                 IgnoreRules inner =
                         filtered && file.equals(path) ? ignoreRules(directory, children) : rules;
                 for (Path each : children.stream().sorted().toList()) {
-                    visit(directory, each, inner, visitor);
+                    visit(directory, each, inner, walk);
                 }
             }
         } else if (attributes.isRegularFile()) {
-            try (SeekableByteChannel contents =
-                    parent.newByteChannel(
-                            last, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
-                boolean executable =
-                        attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
-                visitor.file(entry, executable, contents.size(), Channels.newInputStream(contents));
-            }
+            boolean executable =
+                    attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
+            String hash =
+                    walk.cache()
+                            .hash(file, attributes, () -> hash(parent, last, attributes.size()));
+            walk.entries()
+                    .accept(
+                            new Manifest.Entry(
+                                    executable ? Manifest.Kind.PROGRAM : Manifest.Kind.FILE,
+                                    text,
+                                    attributes.size(),
+                                    hash));
         } else {
             throw new IOException(
                     file + " is not a file, a directory or a symbolic link; remove it");
@@ -228,7 +221,8 @@ public record SourceTree(Path path, String name, boolean filtered) {
      * the interpreter of a virtual environment, then names a file of each machine.
      */
     private Path target(Path link) throws IOException {
-        Path target = Files.readSymbolicLink(link);
+        // This drops a final slash, as the creation of the link will.
+        Path target = Path.of(Files.readSymbolicLink(link).toString());
         Path parent = Objects.requireNonNull(link.getParent());
         Path reached = parent.resolve(target).normalize();
         if (!reached.startsWith(path)) {

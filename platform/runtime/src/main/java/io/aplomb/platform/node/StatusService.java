@@ -85,7 +85,10 @@ public final class StatusService implements DaemonService {
                         .orElse(History.EMPTY);
         return new ServiceOverview(
                 ApplicationOverview.served(
-                        state.cib(), history, MaintenancePages.in(files.values())),
+                        state.cib(),
+                        history,
+                        JobRunner.TYPE.readAll(state),
+                        MaintenancePages.in(files.values())),
                 files.keySet().stream()
                         .filter(machine -> !files.getOrDefault(machine, "").isBlank())
                         .sorted()

@@ -3,13 +3,19 @@ package io.aplomb.platform.node;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.BatchProgram;
 import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.model.LabPart;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,6 +25,23 @@ import java.util.Optional;
 record Tasks(AgentPaths paths, Releases releases, SecretSource secrets) {
     /** Long enough for the migration of a large table. */
     private static final Duration LIMIT = Duration.ofHours(1);
+
+    /**
+     * Gives a build a tenth of an instance's share of a busy processor. With the lowest priority,
+     * it would never end on an overloaded machine. See "The autogroup feature" in sched(7).
+     */
+    private static final String LOW_PRIORITY =
+            "{ echo 10 >/proc/self/autogroup; } 2>/dev/null; exec nice -n 10 ionice -t -c 2 -n 7 \"$@\"";
+
+    /** The first process of a lab's machine has the computer's network and its resolv.conf open. */
+    private static final String COMPUTER_NETWORK =
+            "cat /proc/1/fd/5 >/run/computer-resolv.conf && mount --bind /run/computer-resolv.conf /etc/resolv.conf && exec nsenter --net=/proc/1/fd/4 \"$@\"";
+
+    private static final String NO_NETWORK =
+            "echo 'A build cannot download anything, unless the lab is started with: aplomb lab up --keep network'; exec \"$@\"";
+
+    /** npm and pip would otherwise repeat their attempts for minutes, without any output. */
+    private static final String NO_RETRIES = "npm_config_fetch_retries=0 PIP_RETRIES=0 ";
 
     private BatchProgram program(Task task) {
         return new BatchProgram(paths, task.id(), task.parameters());
@@ -33,7 +56,16 @@ record Tasks(AgentPaths paths, Releases releases, SecretSource secrets) {
     synchronized void start(Build build) throws IOException, InterruptedException {
         program(build.task()).stop();
         releases.beginBuild(build.result());
-        start(build.task());
+        Map<String, String> parameters = new HashMap<>(build.task().parameters());
+        List<String> wrapper = new ArrayList<>(List.of("/bin/sh", "-c", LOW_PRIORITY, "sh"));
+        if (Files.exists(Path.of(LabPart.NETWORK.marker()))) {
+            wrapper.addAll(List.of("unshare", "--mount", "/bin/sh", "-c", COMPUTER_NETWORK, "sh"));
+        } else if (Files.exists(Path.of(Source.LAB_MARKER))) {
+            wrapper.addAll(List.of("/bin/sh", "-c", NO_NETWORK, "sh"));
+            parameters.put("environment", NO_RETRIES + build.task().parameter("environment"));
+        }
+        new BatchProgram(paths, build.task().id(), parameters)
+                .start(secrets, LIMIT, wrapper, () -> {});
     }
 
     /** Returns the status of a task. If it has ended, the processes that it has left are killed. */

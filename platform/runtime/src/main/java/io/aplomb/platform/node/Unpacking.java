@@ -16,8 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * longer than a request may. Thread-safe.
  */
 final class Unpacking {
-    /** The archive is read once for its digest, and once for its files. */
-    private static final int PASSES = 2;
 
     private final AtomicLong readBytes = new AtomicLong();
     private final FutureTask<Boolean> result;
@@ -81,7 +79,7 @@ final class Unpacking {
                         : new IOException(failed);
             }
         }
-        return new Status(state, readBytes.get() / PASSES);
+        return new Status(state, readBytes.get());
     }
 
     /** Interrupts the work, and waits until it touches no more files. */

@@ -10,7 +10,6 @@ import io.aplomb.platform.compile.Artifact;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -53,27 +52,48 @@ final class Upload implements Delta.Target {
                 Digest.SHA_256.hex(artifact.reader() + ":" + artifact.source()).substring(0, 16);
     }
 
-    void run(Archive.Content archive, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        long sizeBytes = Archive.sizeBytes(archive);
+    void run(Archive archive, Consumer<String> progress) throws IOException, InterruptedException {
         Consumer<String> report = text -> progress.accept(machine + ": " + text);
-        Optional<Bytes> base =
-                sizeBytes < Delta.MIN_ARCHIVE_BYTES ? Optional.empty() : begin(sizeBytes, report);
-        byte[] index =
-                new Delta(base.orElse(Bytes.EMPTY).toArray(), this, sizeBytes, report)
-                        .send(archive);
-        sendPending();
-        if (base.isEmpty()) {
-            transport.run(machine, MachineClient.UNPACK, digest);
-        } else if (!unpack(index, sizeBytes, report)) {
+        if (!send(archive.changesFrom(indexOfLastRelease()), true, report)) {
             report.accept("the copy differs from the plan; sending all files");
-            offset = 0;
-            index = new Delta(new byte[0], this, sizeBytes, report).send(archive);
-            sendPending();
-            if (!unpack(index, sizeBytes, report)) {
+            if (!send(archive.whole(), false, report)) {
                 throw new IOException(Releases.CHANGED);
             }
         }
+    }
+
+    private byte[] indexOfLastRelease() throws IOException {
+        try {
+            return transport.call(machine, MachineClient.LAST_RELEASE, series).toArray();
+        } catch (CallFailedException failed) {
+            if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
+                throw failed;
+            }
+            throw new IOException(
+                    machine + " runs an earlier version of Aplomb; run: aplomb machine upgrade",
+                    failed);
+        }
+    }
+
+    /**
+     * Sends an archive, and returns false if the result has a wrong digest.
+     *
+     * @param asDelta whether the blocks that the machine's last archive has are left out
+     */
+    private boolean send(Archive.Content archive, boolean asDelta, Consumer<String> report)
+            throws IOException, InterruptedException {
+        offset = 0;
+        long sizeBytes = archive.sizeBytes();
+        Bytes base =
+                transport.call(
+                        machine,
+                        MachineClient.BEGIN_UPLOAD,
+                        new MachineClient.UploadStart(digest, series, sizeBytes));
+        byte[] index =
+                new Delta(asDelta ? base.toArray() : new byte[0], this, sizeBytes, report)
+                        .send(archive::writeTo);
+        sendPending();
+        return unpack(index, sizeBytes, report);
     }
 
     /** Has the machine unpack the archive, and returns false if its digest is wrong. */
@@ -100,26 +120,6 @@ final class Upload implements Delta.Target {
             }
             poll.progress(Long.toString(status.doneBytes()));
             poll.pauseOrFail(machine + " makes no progress in unpacking the copy; check its disk");
-        }
-    }
-
-    /**
-     * Returns the index of the machine's base, or nothing if the machine runs version 1.0.0-rc1.
-     */
-    private Optional<Bytes> begin(long sizeBytes, Consumer<String> report) throws IOException {
-        try {
-            return Optional.of(
-                    transport.call(
-                            machine,
-                            MachineClient.BEGIN_UPLOAD,
-                            new MachineClient.UploadStart(digest, series, sizeBytes)));
-        } catch (CallFailedException failed) {
-            if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
-                throw failed;
-            }
-            report.accept(
-                    "sending all files, because the machine runs an earlier version of Aplomb");
-            return Optional.empty();
         }
     }
 

@@ -3,8 +3,12 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
+import io.aplomb.platform.node.SourceTree;
+import io.aplomb.platform.plan.Revision;
 import io.aplomb.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,15 +45,19 @@ class DeploymentTest {
 
     @TempDir private Path directory;
     private FakeCluster cluster = new FakeCluster("n1");
+    private String lockFile = "one";
     private final List<String> printed = new ArrayList<>();
 
     private List<String> apply(String yaml, int version) throws Exception {
         printed.clear();
         cluster.log.clear();
         cluster.applications.ended.clear();
-        Files.writeString(directory.resolve("web"), "version " + version);
+        Path web = Files.createDirectories(directory.resolve("web"));
+        Files.writeString(web.resolve("server"), "version " + version);
+        Files.writeString(web.resolve("lock"), lockFile);
         Source source =
                 Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
+        source = source.on(cluster, source.contents().main());
         new Applier(
                         cluster,
                         source,
@@ -75,9 +83,10 @@ class DeploymentTest {
                         "build web on n1",
                         "build web on n2",
                         "run the release command of web on n1",
-                        "drain, update and check web-n1-8080",
                         "change web.worker-mail.n1",
                         "change web.worker-mail.n2",
+                        "check web.worker-mail.n1, web.worker-mail.n2",
+                        "drain, update and check web-n1-8080",
                         "change web.job-clean");
         assertThat(printed).containsOnlyOnce(Applier.INDENT + "output of web.release");
         assertThat(apply(FILE, 2)).isEmpty();
@@ -155,7 +164,7 @@ class DeploymentTest {
     }
 
     @Test
-    void fileServers_changeFirst_andLastInARollback() throws Exception {
+    void fileServers_changeFirst_alsoInARollback() throws Exception {
         String yaml = FILE + "    static: {/assets: public}\n";
         String step = "drain, update and check web";
         apply(yaml, 1);
@@ -163,7 +172,7 @@ class DeploymentTest {
         assertThat(apply(yaml, 2)).containsSubsequence(step + ".static-n2-9080", step + "-n1-8080");
         assertThat(apply(yaml, 2)).isEmpty();
         rollout().rollBack(Optional.empty());
-        assertThat(printed).containsSubsequence(step + "-n2-8080", step + ".static-n1-9080");
+        assertThat(printed).containsSubsequence(step + ".static-n2-9080", step + "-n1-8080");
     }
 
     @ParameterizedTest
@@ -185,7 +194,10 @@ class DeploymentTest {
         printed.clear();
         rollout().rollBack(Optional.empty());
         assertThat(printed.subList(0, printed.size() - 1))
-                .containsExactly("change web.worker-mail.n1", "change web.worker-mail.n2");
+                .containsExactly(
+                        "change web.worker-mail.n1",
+                        "change web.worker-mail.n2",
+                        "check web.worker-mail.n1, web.worker-mail.n2");
     }
 
     @Test
@@ -305,18 +317,116 @@ class DeploymentTest {
     }
 
     @Test
-    void rollback_reachesFiveReleases_withTheSameResources() throws Exception {
+    void rollback_reachesFiveReleases() throws Exception {
         for (int version = 1; version <= 6; version++) {
             apply(FILE, version);
         }
-        assertThat(cluster.releases).as("five builds and one source on each machine").hasSize(12);
+        assertThat(cluster.releases)
+                .as("five builds and their sources on each machine")
+                .hasSize(20);
         assertThatThrownBy(() -> rollout().rollBack(Optional.of(1)))
                 .hasMessageContaining("no such release");
         rollout().rollBack(Optional.of(2));
+    }
 
-        apply(FILE.replace("mail:", "post:"), 6);
-        assertThatThrownBy(() -> rollout().rollBack(Optional.empty()))
-                .hasMessageContaining("release 7 had other");
+    @Test
+    void rollback_restoresWorkersJobsAndVariables_andChangesTheWorkersLast() throws Exception {
+        apply(FILE + "    environment: {MODE: old}\n", 1);
+        Desired first = compile();
+        apply(
+                FILE.replace("mail: ./mail", "post: {command: ./post, count: 2}")
+                                .replace("clean:", "purge:")
+                        + "    limits: {memory: 1G}\n",
+                2);
+        assertThat(Background.all(new Observer(cluster).cib()))
+                .extracting(Background::id)
+                .contains("web.worker-post.n2.2");
+        printed.clear();
+
+        rollout().rollBack(Optional.empty());
+
+        assertThat(Background.all(new Observer(cluster).cib()))
+                .containsExactlyInAnyOrderElementsOf(first.background());
+        assertThat(Instance.all(new Observer(cluster).cib()))
+                .containsExactlyInAnyOrderElementsOf(first.instances());
+        assertThat(printed)
+                .containsSubsequence(
+                        "drain, update and check web-n2-8080",
+                        "remove web.worker-post.n1",
+                        "add web.worker-mail.n1");
+    }
+
+    @Test
+    void rollback_leavesTheOtherApplicationsAsTheyAre() throws Exception {
+        String two =
+                FILE
+                        + "  api: {on: [n1, n2], files: web, command: ./api, path: /api, port: 8100}\n";
+        apply(two, 1);
+        apply(two, 2);
+        new Rollout(cluster, "api", printed::add).rollBack(Optional.empty());
+        List<Instance> api = Instance.of(new Observer(cluster).cib(), "api");
+
+        rollout().rollBack(Optional.empty());
+
+        assertThat(Instance.of(new Observer(cluster).cib(), "api")).isEqualTo(api);
+    }
+
+    @Test
+    void deploy_releasesOtherFiles_likeApply_whichThenAsksBeforeItUndoesThat() throws Exception {
+        apply(FILE, 1);
+        Path files = Files.createDirectories(directory.resolve("input/web"));
+        Files.writeString(files.resolve("server"), "version 2");
+        Files.writeString(files.resolve("lock"), lockFile);
+        printed.clear();
+
+        new ApplicationChange(cluster, "web", printed::add)
+                .release(new SourceTree(files, "web", true), "ci" + Revision.DEPLOYED, "0123");
+
+        assertThat(String.join("\n", printed))
+                .containsSubsequence(
+                        "build web on n1",
+                        "release command",
+                        "change web.worker-mail.n1",
+                        "check web-n1-8080",
+                        "Released web.");
+        assertThat(cluster.applications.history.of("web").getLast().origin().orElseThrow().commit())
+                .isEqualTo("0123");
+        assertThatThrownBy(() -> apply(FILE, 1)).hasMessageContaining("--confirm undo");
+        assertThatThrownBy(() -> apply(FILE, 0)).hasMessageContaining("--confirm undo");
+        assertThat(apply(FILE, 2)).isEmpty();
+    }
+
+    @Test
+    void dependencies_followOnlyTheirInputs_andABuildOnlyItsVariables() throws Exception {
+        String yaml =
+                FILE.replace("build: make", "build: {run: make $TARGET, variables: [PUBLIC_*]}")
+                        + "    dependencies: {run: fetch, inputs: [lock], keep: modules}\n    environment: {TARGET: a1, PUBLIC_URL: b1, LOG: c1}\n";
+        String install = "install the dependencies of web on n2";
+        String build = "build web on n2";
+        assertThat(apply(yaml, 1)).containsSubsequence(install, build);
+
+        assertThat(apply(yaml, 2)).contains(build).doesNotContain(install);
+        assertThat(apply(yaml.replace("c1", "c2"), 2)).isNotEmpty().doesNotContain(install, build);
+        assertThat(compile().builds().getLast().task().parameter("environment"))
+                .contains("a1", "b1")
+                .doesNotContain("LOG");
+        assertThat(apply(yaml.replace("a1", "a2"), 2)).contains(build).doesNotContain(install);
+        assertThat(apply(yaml.replace("b1", "b2"), 2)).contains(build).doesNotContain(install);
+        lockFile = "two";
+        assertThat(apply(yaml, 2)).containsSubsequence(install, build);
+        for (String upgraded : List.of("n1", "n2")) {
+            cluster.applications.systems.put(upgraded, "13");
+            assertThat(apply(yaml, 2))
+                    .containsSubsequence(install, build, "drain, update and check web-n2-8080");
+        }
+        assertThat(apply(yaml, 2)).isEmpty();
+        assertThatThrownBy(() -> apply(yaml.replace("[lock]", "[lokc]"), 2))
+                .hasMessageContaining("lack lokc");
+    }
+
+    private Desired compile() throws Exception {
+        Source source = Source.read(directory.resolve("platform.yaml").toString());
+        return source.compile(source.contents().main());
     }
 
     @Test
@@ -352,7 +462,7 @@ class DeploymentTest {
             value = {
                 "0 3 *|0 24 *|12:30|from 0 to 23",
                 "./clean|x, time-zone: Europe/Pari|12:66|Europe/Paris",
-                "files: web|port: 81|8:12|needs 'files'",
+                "files: web|port: 81|8:5|needs 'files'",
                 "build: make|extensions: vector|8:17|PostgreSQL",
                 "build: make|static: {/m: '${FILES}'}|8:5|shared files"
             })

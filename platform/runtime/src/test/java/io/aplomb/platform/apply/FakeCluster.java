@@ -423,7 +423,10 @@ final class FakeCluster implements Cluster {
     private ServiceOverview service() {
         return new ServiceOverview(
                 ApplicationOverview.served(
-                        cib, applications.history, MaintenancePages.in(List.of())),
+                        cib,
+                        applications.history,
+                        applications.jobs,
+                        MaintenancePages.in(List.of())),
                 addresses.keySet().stream().filter(each -> !balancerText(each).isEmpty()).toList(),
                 "",
                 List.of(),

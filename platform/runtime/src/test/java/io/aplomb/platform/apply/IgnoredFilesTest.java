@@ -79,7 +79,8 @@ class IgnoredFilesTest {
         Source bundle = bundled();
         Files.createFile(bundle.tree("app").path().resolve("vendor"));
 
-        assertThat(digest(bundle)).isNotEqualTo(digest(source()));
+        assertThat(digest(Source.readUnpacked(directory.resolve("bundle.d"))))
+                .isNotEqualTo(digest(source()));
     }
 
     @Test
@@ -116,6 +117,6 @@ class IgnoredFilesTest {
     }
 
     private static String digest(Source source) throws IOException {
-        return Archive.digest(source.tree("app"), "root");
+        return Archive.of(source.files("app"), "root").manifest().digest();
     }
 }

@@ -273,18 +273,17 @@ class RebuildTest {
     }
 
     @Test
-    void newRelease_isBackedUpAtOnce_andStaysIfThatFails() throws Exception {
+    void newRelease_isGivenToTheBackups_whichApplyDoesNotAwait() throws Exception {
         applier(FILE).apply();
         String before = includedDirectory();
         Files.writeString(directory.resolve("web/server"), "two");
-        cluster.refused = "backup run";
+        cluster.log.clear();
 
-        assertThatThrownBy(() -> applier(FILE).apply()).hasMessageContaining("stay in place");
-        cluster.refused = "nothing";
         applier(FILE).apply();
 
         assertThat(cluster.log)
-                .containsExactly("backup set state", "backup run state", "record", "history");
+                .containsSubsequence("READY n2 n2-8080", "backup set state")
+                .doesNotContain("backup run state");
         String after = includedDirectory();
         assertThat(after).isNotEqualTo(before);
         assertThat(cluster.releases)

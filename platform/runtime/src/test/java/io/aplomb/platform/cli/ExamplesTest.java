@@ -334,7 +334,16 @@ class ExamplesTest {
                         path -> artifacts.add(new Artifact(path, "root", "DIGEST", "move", false)));
         artifacts.add(new Artifact(Artifact.PLATFORM_FILE, "root", "DIGEST", "platform", false));
         return Desired.of(
-                site, new LocalFiles(artifacts, Map.of("own.vcl", "vcl 4.1;", "own.cfg", haproxy)));
+                site,
+                new LocalFiles(
+                        artifacts,
+                        Map.of(
+                                "own.vcl",
+                                "vcl 4.1;",
+                                "own.cfg",
+                                haproxy,
+                                LocalFiles.inputsOf("web"),
+                                "DIGEST")));
     }
 
     /** Returns the output of {@code plan --show}, after parsing the generated configurations. */

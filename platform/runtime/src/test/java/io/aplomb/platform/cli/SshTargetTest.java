@@ -1,9 +1,12 @@
 package io.aplomb.platform.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.node.Archive;
 import io.aplomb.platform.remote.Ssh;
 import io.aplomb.testkit.Executables;
 import java.io.ByteArrayOutputStream;
@@ -314,7 +317,7 @@ class SshTargetTest {
         assertThat(sentBytes(bundle)).isGreaterThan(bundle.length);
         assertThat(sentBytes(bundle)).isLessThan(3_000);
 
-        assertThat(sentBytes(new byte[10])).isEqualTo(10);
+        assertThat(sentBytes(new byte[10])).isLessThan(3_000);
         assertThat(directory.resolve("cache")).doesNotExist();
 
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -322,11 +325,50 @@ class SshTargetTest {
         assertThat(directory.resolve("cache")).doesNotExist();
     }
 
-    private long sentBytes(byte[] bundle) throws Exception {
+    @Test
+    void largeBundle_refersToTheFilesOfTheLast_unlessTheyWereEdited() throws Exception {
+        program("ssh", "while [ \"$1\" != -- ]; do shift; done; sh -c \"$3\"");
+        program("id", "echo 0");
+        Files.write(directory.resolve("web/large"), new byte[3 << 20]);
+        assertThat(Files.size(useBundle("first"))).isGreaterThan(3 << 20);
+
+        program("web/server.py", "false");
+        assertThat(Files.size(useBundle("second"))).isLessThan(1_000);
+
+        SystemPrograms.run("find", directory + "/cache/tree", "-name", "large", "-delete");
+        assertThatThrownBy(() -> useBundle("third")).hasMessageContaining("repeat the command");
+        assertThat(Files.size(useBundle("fourth"))).isGreaterThan(3 << 20);
+    }
+
+    /** Sends the files, compares what arrives, and returns the bundle. */
+    private Path useBundle(String name) throws Exception {
+        Path copy = directory.resolve(name);
+        Source source = Source.read(file.toString());
+        assertThat(transfer().send(source.bundle(), copy.toString())).isTrue();
+        Source received = BundleTransfer.read(copy, directory + "/cache");
+        assertThat(received.bundle().manifest())
+                .isEqualTo(source.bundle().manifest())
+                .isEqualTo(
+                        Source.readUnpacked(received.file().resolve("../..").normalize())
+                                .bundle()
+                                .manifest());
+        transfer().keep(copy.toString());
+        return copy;
+    }
+
+    private BundleTransfer transfer() {
+        return new BundleTransfer(
+                new Ssh("n1", "n1", environment()), directory + "/cache", _ -> {});
+    }
+
+    private long sentBytes(byte[] contents) throws Exception {
+        Files.write(directory.resolve("web/large"), contents);
+        Archive bundle = Source.read(file.toString()).bundle();
+        ByteArrayOutputStream expected = new ByteArrayOutputStream();
+        bundle.whole().writeTo(expected);
         Path copy = directory.resolve("bundle");
-        new BundleTransfer(new Ssh("n1", "n1", environment()), directory + "/cache", _ -> {})
-                .send(out -> out.write(bundle), copy.toString());
-        assertThat(Arrays.mismatch(Files.readAllBytes(copy), bundle)).isEqualTo(-1);
+        boolean _ = transfer().send(bundle, copy.toString());
+        assertThat(Arrays.mismatch(Files.readAllBytes(copy), expected.toByteArray())).isEqualTo(-1);
         Files.delete(copy);
         return Files.size(directory.resolve("ssh.input"));
     }

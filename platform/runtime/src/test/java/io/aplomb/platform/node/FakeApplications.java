@@ -22,6 +22,9 @@ public final class FakeApplications {
     /** The ids of the tasks that have run to their end. */
     public final List<String> ended = new ArrayList<>();
 
+    /** The releases of the operating system that are not the usual one, by machine. */
+    public final Map<String, String> systems = new HashMap<>();
+
     public History history = History.EMPTY;
     public final List<JobState> jobs = new ArrayList<>();
 

@@ -3,10 +3,12 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.base.hash.Digest;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Poll;
 import io.aplomb.linux.UserDatabase;
@@ -22,16 +24,23 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the way of an application's files from the client to a machine's directory. */
 class ReleasesTest {
@@ -54,7 +63,7 @@ class ReleasesTest {
         new Random(1).nextBytes(large);
         Files.write(source.resolve("lib/large"), large);
         root = directory.resolve("srv/releases");
-        releases = new Releases(root);
+        releases = new Releases(root, Runnable::run);
         Operations operations = new Operations();
         releases.addUploadHandlers(operations);
         client =
@@ -71,14 +80,24 @@ class ReleasesTest {
     }
 
     private static String digest(Path path) throws Exception {
-        return Archive.digest(tree(path), READER);
+        return archive(path, READER).manifest().digest();
+    }
+
+    private static Archive archive(Path path, String reader) throws IOException {
+        return Archive.of(FileList.scan(tree(path), HashCache.none()), reader);
+    }
+
+    private void extract(byte[] archive, Path target) throws IOException {
+        var _ =
+                new Extraction(
+                                new Extraction.Release(target, directory.resolve("manifest")),
+                                Optional.empty())
+                        .run(new ByteArrayInputStream(archive));
     }
 
     private void upload(Path path, String digest) throws Exception {
         client.upload(
-                Archive.of(tree(path), READER),
-                new Artifact("app", READER, digest, "app", true),
-                _ -> {});
+                archive(path, READER), new Artifact("app", READER, digest, "app", true), _ -> {});
     }
 
     /**
@@ -107,21 +126,112 @@ class ReleasesTest {
 
         assertThat(sentChars).isLessThan(400_000);
         assertThat(digest(root.resolve(first).resolve("app"))).isEqualTo(first);
-        assertThat(root.toFile().list()).hasSize(4);
+        assertThat(root.toFile().list()).hasSize(6);
         releases.prune(Set.of(first));
-        assertThat(root.toFile().list()).containsExactly(first);
+        assertThat(root.toFile().list()).containsExactlyInAnyOrder(first, first + ".manifest");
     }
 
     @Test
-    void upload_withADamagedBase_sendsEverything() throws Exception {
-        uploadLarge("one");
-        Path base = FileTrees.children(root).get(1);
-        assertThat(mode(base)).isEqualTo("rw-------");
-        Files.write(base, new byte[1 << 20]);
+    void upload_linksTheUnchangedFiles_andSendsOnlyTheOthers() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            Files.writeString(source.resolve("lib/file" + i), "text " + i);
+        }
+        Files.createSymbolicLink(source.resolve("lib/link"), Path.of("file1"));
+        String first = uploadLarge("one");
+        Files.delete(source.resolve("lib/file100"));
+        Files.writeString(source.resolve("lib/file200"), "changed");
+        Files.setPosixFilePermissions(
+                source.resolve("lib/file250"), PosixFilePermissions.fromString("rwx------"));
 
+        String second = uploadLarge("two");
+
+        assertThat(sentChars).isLessThan(2_000);
+        assertThat(
+                        Files.isSameFile(
+                                root.resolve(first + "/app/lib/large"),
+                                root.resolve(second + "/app/lib/large")))
+                .isTrue();
+        assertThat(digest(root.resolve(first + "/app"))).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo x | dd of=app/lib/large conv=notrunc; touch -d '1 second' app/lib/large",
+                "rm app/lib/large",
+                "truncate -s 40 $PWD.manifest"
+            })
+    void upload_afterTheLastReleaseWasDamaged_sendsEverything(String damage) throws Exception {
+        String first = uploadLarge("one");
         uploadLarge("two");
+        String last = uploadLarge("three");
+        SystemPrograms.run("sh", "-ec", "cd \"$0\"; " + damage, root.resolve(last).toString());
+
+        assertThat(uploadLarge("four")).isNotIn(first, last);
 
         assertThat(sentChars).isGreaterThan(4 << 20);
+    }
+
+    @Test
+    void upload_ofAChangedLargeFile_sendsItsChangedBlocks_orAllIfTheBaseIsDamaged()
+            throws Exception {
+        Path file = source.resolve("lib/large");
+        uploadLarge("one");
+        for (boolean damaged : List.of(false, true)) {
+            Files.writeString(file, "more", StandardOpenOption.APPEND);
+            for (Path base : FileTrees.children(root)) {
+                if (damaged && base.toString().matches(".*\\.[0-9a-f]{16}")) {
+                    assertThat(mode(base)).isEqualTo("rw-------");
+                    Files.write(base, new byte[1 << 20]);
+                }
+            }
+            sentChars = 0;
+
+            upload(source, digest(source));
+
+            assertThat(sentChars > 4 << 20).isEqualTo(damaged);
+            assertThat(root.resolve(digest(source) + "/app/lib/large"))
+                    .hasSameBinaryContentAs(file);
+        }
+    }
+
+    @Test
+    void hashCache_sparesTheReading_untilAFileChanges_evenWithItsFormerTime() throws Exception {
+        Path file = Files.write(source.resolve("lib/large"), new byte[16 << 20]);
+        Optional<Path> stored = Optional.of(directory.resolve("cache/hashes"));
+        Instant later = Instant.now().plusSeconds(10);
+        FileList first = FileList.scan(tree(source), new HashCache(stored, later));
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        assertThat(new HashCache(stored, later).hash(file, attributes, () -> "read again"))
+                .hasSize(64);
+
+        Files.write(file, new byte[] {1}, StandardOpenOption.WRITE);
+        Files.setLastModifiedTime(file, attributes.lastModifiedTime());
+
+        assertThat(FileList.scan(tree(source), new HashCache(stored, later))).isNotEqualTo(first);
+    }
+
+    @Test
+    void hashCache_keepsNoFileThatHasJustChanged() throws Exception {
+        Instant now = Instant.now();
+        Files.write(source.resolve("lib/large"), new byte[16 << 20]);
+
+        var _ =
+                FileList.scan(
+                        tree(source), new HashCache(Optional.of(directory.resolve("hashes")), now));
+
+        assertThat(directory.resolve("hashes")).doesNotExist();
+    }
+
+    @Test
+    void releaseOfAnEarlierVersion_reachesAnotherMachineUnderItsFormerDigest() throws Exception {
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
+        archive(source, READER).whole().writeTo(sent);
+        String former = HexFormat.of().formatHex(Digest.SHA_256.of(sent.toByteArray()), 0, 8);
+
+        releases.receive(former, new ByteArrayInputStream(sent.toByteArray()));
+
+        assertThat(root.resolve(former + "/app/run")).exists();
     }
 
     @Test
@@ -147,18 +257,18 @@ class ReleasesTest {
         assertThat(mode(root.resolve(digest))).endsWith("---");
         assertThat(Files.getAttribute(root.resolve(digest), "unix:gid"))
                 .isEqualTo(SystemAccount.named(READER).gid());
-        assertThat(Archive.digest(tree(source), "daemon")).isNotEqualTo(digest);
+        assertThat(archive(source, "daemon").manifest().digest()).isNotEqualTo(digest);
     }
 
     @Test
     @SystemTest
     void certificate_withoutTheAccountOfTheDataPlane_isClosedToTheGroupOfNobody() throws Exception {
         RequiredPrivileges.root();
-        SourceTree key = tree(source.resolve("run"));
-        ByteArrayOutputStream archive = new ByteArrayOutputStream();
-        Archive.of(key, Artifact.DATA_PLANE).writeTo(archive);
 
-        Archive.extract(new ByteArrayInputStream(archive.toByteArray()), directory);
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        archive(source.resolve("run"), Artifact.DATA_PLANE).whole().writeTo(archive);
+
+        extract(archive.toByteArray(), directory);
 
         Path copy = directory.resolve("run");
         assertThat(Files.getOwner(copy).getName() + " " + mode(copy))
@@ -216,7 +326,7 @@ class ReleasesTest {
                         PosixFilePermissions.toString(
                                 Files.getPosixFilePermissions(copy.resolve("run"))))
                 .isEqualTo("rwxr-xr-x");
-        assertThat(root.toFile().list()).containsExactly(digest);
+        assertThat(Manifest.read(root.resolve(digest + ".manifest")).digest()).isEqualTo(digest);
     }
 
     @Test
@@ -249,7 +359,8 @@ class ReleasesTest {
 
         releases.prune(Set.of(kept));
 
-        assertThat(root.toFile().list()).containsExactlyInAnyOrder(kept, "notes");
+        assertThat(root.toFile().list())
+                .containsExactlyInAnyOrder(kept, kept + ".manifest", "notes");
     }
 
     @Test
@@ -259,10 +370,7 @@ class ReleasesTest {
         archive.write('d');
         new DataOutputStream(archive).writeUTF("../escaped");
 
-        assertThatThrownBy(
-                        () ->
-                                Archive.extract(
-                                        new ByteArrayInputStream(archive.toByteArray()), source))
+        assertThatThrownBy(() -> extract(archive.toByteArray(), source))
                 .hasMessageContaining("outside");
         assertThatThrownBy(() -> releases.append("../escaped", 0, new byte[1]))
                 .hasMessageContaining("not a digest");
@@ -310,6 +418,7 @@ class ReleasesTest {
     @Test
     void unpackedRelease_reachesAnotherMachine_unlessItIsIncomplete() throws Exception {
         Files.createSymbolicLink(source.resolve("lib/link"), source.resolve("run"));
+        SystemPrograms.run("ln", "-s", "lib/", source + "/slash");
         String digest = digest(source);
         upload(source, digest);
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
@@ -333,22 +442,29 @@ class ReleasesTest {
 
     @Test
     void unpackedBundle_isSentWithItsDigest() throws Exception {
-        Archive.Content bundle =
-                out ->
-                        Archive.write(
-                                new TreeMap<>(
-                                        Map.of(
-                                                "platform",
-                                                tree(source.resolve("run")),
-                                                "0a-1",
-                                                tree(source))),
-                                out);
+        Archive bundle =
+                Archive.of(
+                        new TreeMap<>(
+                                Map.of(
+                                        "platform",
+                                        FileList.scan(
+                                                tree(source.resolve("run")), HashCache.none()),
+                                        "0a-1",
+                                        FileList.scan(tree(source), HashCache.none()))));
         Artifact artifact =
                 new Artifact(
-                        Artifact.PLATFORM_FILE, "root", Archive.digest(bundle), "platform", false);
+                        Artifact.PLATFORM_FILE,
+                        "root",
+                        bundle.manifest().digest(),
+                        "platform",
+                        false);
         client.upload(bundle, artifact, _ -> {});
+        ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
-        assertThat(Archive.digest(out -> releases.send(artifact, out)))
-                .isEqualTo(artifact.digest());
+        releases.send(artifact, sent);
+
+        new Releases(directory.resolve("other"))
+                .receive(artifact.digest(), new ByteArrayInputStream(sent.toByteArray()));
+        assertThat(directory.resolve("other/" + artifact.digest() + "/0a-1/app/run")).exists();
     }
 }

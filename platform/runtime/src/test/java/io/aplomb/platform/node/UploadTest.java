@@ -11,8 +11,10 @@ import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.testkit.SlowTest;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,21 +28,54 @@ import org.junit.jupiter.api.io.TempDir;
 class UploadTest {
     private static final int MEBIBYTE = 1 << 20;
 
+    private static final Unpacking.Status COMPLETE =
+            new Unpacking.Status(Unpacking.State.COMPLETE, 0);
+
     @TempDir private Path directory;
+
+    private static Operations machine() {
+        return new Operations()
+                .on(MachineClient.LAST_RELEASE, _ -> Bytes.EMPTY)
+                .on(MachineClient.BEGIN_UPLOAD, _ -> Bytes.EMPTY)
+                .onVoid(MachineClient.END_UPLOAD, _ -> {});
+    }
+
+    private Archive archive(int mebibytes) throws IOException {
+        Path file = directory.resolve("app");
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength((long) mebibytes * MEBIBYTE);
+        }
+        return Archive.of(
+                FileList.scan(new SourceTree(file, "app", false), HashCache.none()), "root");
+    }
+
+    @Test
+    void upload_toAnEarlierVersion_asksForItsUpgrade() throws Exception {
+        Archive archive = archive(0);
+        MachineClient client = new MachineClient(new Operations().local(), "n2");
+
+        assertThatIOException()
+                .isThrownBy(
+                        () ->
+                                client.upload(
+                                        archive,
+                                        new Artifact("app", "root", "digest", "app", true),
+                                        _ -> {}))
+                .withMessageContaining("aplomb machine upgrade");
+    }
 
     /** {@code MachineConnectionTest} covers the connection from the daemon to the machine. */
     @Test
     @SlowTest
     void upload_of100Megabytes_opensOneConnection() throws Exception {
         Set<Thread> connections = ConcurrentHashMap.newKeySet(); // each has a thread of its own
-        List<String> lines = new ArrayList<>();
         AtomicLong receivedBytes = new AtomicLong();
         Operations machine =
-                new Operations()
+                machine()
+                        .on(MachineClient.UNPACKING, _ -> COMPLETE)
                         .onVoid(
                                 MachineClient.APPEND,
-                                chunk -> receivedBytes.addAndGet(chunk.content().toArray().length))
-                        .onVoid(MachineClient.UNPACK, _ -> {});
+                                chunk -> receivedBytes.addAndGet(chunk.content().toArray().length));
         Operations daemon =
                 new Operations()
                         .on(
@@ -54,18 +89,13 @@ class UploadTest {
         try (AdminServer _ = AdminServer.open(new StateDirectory(directory).socket(), daemon)) {
             new MachineClient(platform.daemons(), "n2")
                     .upload(
-                            out -> {
-                                for (int i = 0; i < 100; i++) {
-                                    out.write(new byte[MEBIBYTE]);
-                                }
-                            },
+                            archive(100),
                             new Artifact("app", "root", "digest", "app", true),
-                            lines::add);
+                            _ -> {});
         }
 
-        assertThat(receivedBytes).hasValue(100L * MEBIBYTE);
+        assertThat(receivedBytes).hasValueGreaterThan(100L * MEBIBYTE);
         assertThat(connections).hasSize(1);
-        assertThat(lines.getFirst()).startsWith("n2: ").contains("earlier version");
     }
 
     @Test
@@ -73,10 +103,8 @@ class UploadTest {
         AtomicLong minutes = new AtomicLong();
         List<String> lines = new ArrayList<>();
         Operations machine =
-                new Operations()
-                        .on(MachineClient.BEGIN_UPLOAD, _ -> Bytes.EMPTY)
+                machine()
                         .onVoid(MachineClient.APPEND, _ -> {})
-                        .onVoid(MachineClient.END_UPLOAD, _ -> {})
                         .on(
                                 MachineClient.UNPACKING,
                                 _ ->
@@ -90,7 +118,7 @@ class UploadTest {
                         new MachineClient(machine.local(), "n2"),
                         new Artifact("app", "root", "digest", "app", true),
                         () -> minutes.get() * 60_000)
-                .run(out -> out.write(new byte[5 * MEBIBYTE]), lines::add);
+                .run(archive(5), lines::add);
 
         assertThat(lines)
                 .filteredOn(line -> line.matches("n2: unpacking: .* of 5.* left"))
@@ -117,16 +145,16 @@ class UploadTest {
     void upload_toADistantMachine_takesFewRequests() throws Exception {
         List<Integer> sizes = new ArrayList<>();
         Operations machine =
-                new Operations()
-                        .onVoid(MachineClient.APPEND, chunk -> sizes.add(chunk.content().length()))
-                        .onVoid(MachineClient.UNPACK, _ -> {});
+                machine()
+                        .on(MachineClient.UNPACKING, _ -> COMPLETE)
+                        .onVoid(MachineClient.APPEND, chunk -> sizes.add(chunk.content().length()));
         long requestMs = 40;
 
         new Upload(
                         new MachineClient(machine.local(), "n2"),
                         new Artifact("app", "root", "digest", "app", true),
                         () -> sizes.size() * requestMs)
-                .run(out -> out.write(new byte[5 * MEBIBYTE]), _ -> {});
+                .run(archive(5), _ -> {});
 
         assertThat(sizes).hasSizeLessThan(16).allMatch(size -> size <= MEBIBYTE);
     }

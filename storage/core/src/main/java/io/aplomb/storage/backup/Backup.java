@@ -30,10 +30,11 @@ public record Backup(
      * @param vanishedFiles the number of files that were removed before they could be read
      * @param position the end of a database's log after the copy, in the engine's notation; empty
      *     if it is unknown
+     * @param included the job's {@link JobOption#INCLUDE} when the backup began
      */
-    public record Details(String supplement, long vanishedFiles, String position) {
+    public record Details(String supplement, long vanishedFiles, String position, String included) {
         /** The details of a backup of the cluster. */
-        public static final Details NONE = new Details("", 0, "");
+        public static final Details NONE = new Details("", 0, "", "");
     }
 
     /**
@@ -83,7 +84,7 @@ public record Backup(
                 sizeBytes,
                 series,
                 firstLog,
-                new Details(supplement, details.vanishedFiles, details.position),
+                new Details(supplement, details.vanishedFiles, details.position, details.included),
                 diverged,
                 trial);
     }

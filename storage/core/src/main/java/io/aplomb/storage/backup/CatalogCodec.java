@@ -150,6 +150,7 @@ public final class CatalogCodec {
                 .setSupplement(it.details().supplement())
                 .setVanishedFiles(it.details().vanishedFiles())
                 .setPosition(it.details().position())
+                .setIncluded(it.details().included())
                 .setDiverged(it.diverged())
                 .build();
     }
@@ -163,7 +164,11 @@ public final class CatalogCodec {
                 it.getSizeBytes(),
                 it.getSeries(),
                 it.getFirstLog(),
-                new Backup.Details(it.getSupplement(), it.getVanishedFiles(), it.getPosition()),
+                new Backup.Details(
+                        it.getSupplement(),
+                        it.getVanishedFiles(),
+                        it.getPosition(),
+                        it.getIncluded()),
                 it.getDiverged(),
                 new Backup.Trial(it.getVerifiedAtMs(), it.getProblem()));
     }

@@ -61,6 +61,9 @@ public final class JobReport {
             problems.add(archived(job));
         }
         discontinuity(job).ifPresent(problems::add);
+        if (Schedule.lacksIncluded(job)) {
+            problems.add("the newest files and releases have no verified backup yet");
+        }
         if (destination.damaged()) {
             problems.add("the repository has damaged data; the next backup repairs it");
         }

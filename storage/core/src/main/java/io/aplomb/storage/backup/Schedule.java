@@ -36,6 +36,7 @@ public final class Schedule {
         long offsetMs = LocalTime.parse(settings.text(JobOption.AT)).toSecondOfDay() * 1000L;
         long slotMs = nowMs - Math.floorMod(nowMs - offsetMs, everyMs.getAsLong());
         return lacksBase(job)
+                || lacksIncluded(job)
                 || job.lastVerified()
                         .filter(
                                 last ->
@@ -54,6 +55,16 @@ public final class Schedule {
                 && job.lastVerified()
                         .filter(last -> last.series() == series && !last.diverged())
                         .isEmpty();
+    }
+
+    /** Returns whether the job has been given another directory since its last verified backup. */
+    static boolean lacksIncluded(Job job) {
+        String included = job.settings().text(JobOption.INCLUDE);
+        return !included.isEmpty()
+                && !job.settings().imported()
+                && job.lastVerified()
+                        .filter(last -> !last.details().included().equals(included))
+                        .isPresent();
     }
 
     /** Returns whether a job's log must be copied now. */

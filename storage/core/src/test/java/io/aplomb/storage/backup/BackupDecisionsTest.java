@@ -49,7 +49,11 @@ final class BackupDecisionsTest {
                         9,
                         job.archive().series(),
                         job.archive().next(),
-                        new Backup.Details("extra-" + snapshot, 3, "at-" + snapshot),
+                        new Backup.Details(
+                                "extra-" + snapshot,
+                                3,
+                                "at-" + snapshot,
+                                job.settings().text(JobOption.INCLUDE)),
                         false,
                         Backup.Trial.NONE);
         return job.withBackup(backup, List.of("--engine=postgresql"))
@@ -97,6 +101,23 @@ final class BackupDecisionsTest {
         assertThat(kept(job)).containsExactly("only");
         assertThat(job.lastVerified()).isEmpty();
         assertThat(Schedule.isBackupDue(job, START + HOUR)).isTrue();
+    }
+
+    @Test
+    void anotherIncludedDirectory_needsABackupAtOnce() {
+        Job job = backedUp(job(Map.of("include", "/one")), "first", START, "");
+        assertThat(Schedule.isBackupDue(job, START + HOUR)).isFalse();
+
+        job = job.configured(Map.of("include", "/two"), START + HOUR);
+        assertThat(Schedule.isBackupDue(job, START + HOUR)).isTrue();
+        assertThat(Schedule.lacksIncluded(backedUp(job, "bad", START + HOUR, "unreadable")))
+                .isTrue();
+
+        job =
+                CatalogCodec.parseDescription(
+                                CatalogCodec.describe(backedUp(job, "second", START + HOUR, "")))
+                        .orElseThrow();
+        assertThat(Schedule.isBackupDue(job, START + 2 * HOUR)).isFalse();
     }
 
     private static Snapshot base(Job job, String id, String owner, long timeMs) {

@@ -68,7 +68,7 @@ final class CatalogCodecTest {
                         43,
                         44,
                         45,
-                        new Backup.Details("supplement", 46, "0/1"),
+                        new Backup.Details("supplement", 46, "0/1", ""),
                         true,
                         new Backup.Trial(47, "damaged"));
         return new Job(

@@ -106,6 +106,13 @@ class ApplicationSeparationTest {
                 lab.on(
                         "n1",
                         "aplomb backup export-key >key; aplomb backup run files; aplomb backup run database"));
+        Polling.await(
+                "the backup of the last release",
+                () ->
+                        !lab.run(lab.on("n1", "aplomb backup status state"))
+                                .output()
+                                .contains("no verified backup yet"),
+                () -> "");
 
         assertThat(lab.must(lab.on("n1", "aplomb alert test"))).contains("sent from n1");
         lab.must("aplomb lab kill w");

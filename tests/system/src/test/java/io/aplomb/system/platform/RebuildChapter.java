@@ -58,7 +58,10 @@ final class RebuildChapter {
                         "a backup",
                         "node1",
                         () -> {
-                            lab.must(lab.on("node1", "aplomb backup run files"));
+                            lab.must(
+                                    lab.on(
+                                            "node1",
+                                            "aplomb backup run files; aplomb backup run state"));
                             earliestRow = lastRow(lab.on("node1", query()));
                             target = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
                             Polling.await(
@@ -96,7 +99,7 @@ final class RebuildChapter {
     }
 
     private void loseAndRebuild() throws Exception {
-        lab.must(lab.on("node1", "aplomb backup run files"));
+        lab.must(lab.on("node1", "aplomb backup run files; aplomb backup run state"));
         awaitArchive(Instant.now());
         lab.must(
                 MACHINES.stream()

@@ -96,7 +96,8 @@ class RebuildSoak {
         lab.must(
                 lab.on(
                         "node1",
-                        inFiles + "mkdir photos; echo old >photos/1; aplomb backup run files"));
+                        inFiles
+                                + "mkdir photos; echo old >photos/1; aplomb backup run files; aplomb backup run state"));
         String time = lab.must("sleep 1; date -u +%FT%TZ").strip();
         lab.must(lab.on("node1", sql("DELETE FROM visits; CREATE TABLE later AS SELECT 8 AS n")));
         lab.must(lab.on("node1", inFiles + "rm photos/1; echo new >photos/2"));

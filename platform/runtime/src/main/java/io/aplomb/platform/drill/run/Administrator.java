@@ -45,6 +45,9 @@ final class Administrator {
     private final LabControl lab;
     private final Source source;
 
+    /** The directory of that copy. */
+    private final Path unpacked;
+
     /** The start of each job's backup that was last restored. */
     private final Map<String, Long> restoredMs = new HashMap<>();
 
@@ -54,7 +57,9 @@ final class Administrator {
     Administrator(DrillSite site, LabControl lab, Source original) throws IOException {
         this.site = site;
         this.lab = lab;
-        this.source = Source.readBundle(bundle(original, lab));
+        Path bundle = bundle(original, lab);
+        this.source = Source.readBundle(bundle);
+        this.unpacked = Path.of(bundle + ".d").toRealPath();
     }
 
     private static Path bundle(Source source, LabControl lab) throws IOException {
@@ -133,7 +138,11 @@ final class Administrator {
         return lab.run(
                 task.machine(),
                 switch (task.kind()) {
-                    case APPLY -> List.of("apply", "--bundle", bundle(source, lab).toString());
+                    case APPLY ->
+                            List.of(
+                                    "apply",
+                                    "--bundle",
+                                    bundle(Source.readUnpacked(unpacked), lab).toString());
                     case BACKUP -> List.of("backup", "run", task.subject());
                     case REPLACEMENT ->
                             List.of(
@@ -141,7 +150,7 @@ final class Administrator {
                                     "replace",
                                     task.subject(),
                                     "--bundle",
-                                    bundle(source, lab).toString());
+                                    bundle(Source.readUnpacked(unpacked), lab).toString());
                     case SWITCHOVER ->
                             List.of("db", "switchover", Database.SET, "--to", task.subject());
                 });

@@ -120,7 +120,10 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                         job.archive().series(),
                         job.archive().next(),
                         new Backup.Details(
-                                copy.supplement(), stored.vanishedFiles(), copy.position()),
+                                copy.supplement(),
+                                stored.vanishedFiles(),
+                                copy.position(),
+                                job.settings().text(JobOption.INCLUDE)),
                         false,
                         Backup.Trial.NONE);
         context.commit(known -> known.withBackup(backup, definition));

@@ -1,0 +1,119 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.cluster.pcs.ShellQuoting;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Deployment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The builds of an application that has files. Each result is named by a digest of all that its
+ * command gets. Secrets are only named, so a new password needs no build.
+ *
+ * @param path the local path of the files
+ * @param common the variables that the platform gives all of its instances
+ * @param own the application's variables, with the references to the others replaced
+ */
+record Builds(
+        Application application,
+        LocalFiles files,
+        String path,
+        Map<String, String> common,
+        Map<String, String> own) {
+    /** Returns the copy in which the application runs. */
+    Artifact release() {
+        Deployment deployment = application.deployment();
+        if (deployment.build().isEmpty() && deployment.dependencies().isEmpty()) {
+            return source();
+        }
+        return LocalFiles.result(
+                application, path, AgentCall.assignments(buildVariables()), buildScript());
+    }
+
+    /** Returns the directory in which the dependencies are installed. */
+    Optional<Artifact> dependencies() {
+        return application.deployment().dependencies().map(this::directory);
+    }
+
+    private Artifact directory(Deployment.Dependencies dependencies) {
+        String name = LocalFiles.inputsOf(application.name());
+        String input =
+                String.join(
+                        "\n",
+                        files.text(name),
+                        files.texts().getOrDefault(LocalFiles.SYSTEMS, ""),
+                        application.account().name(),
+                        AgentCall.assignments(variables(dependencies)),
+                        dependencies.keep().toString());
+        Artifact result =
+                LocalFiles.result(application, path, input, dependencies.command().line());
+        return new Artifact(path, result.reader(), result.digest(), name, true);
+    }
+
+    private Artifact source() {
+        return files.artifact(application, path);
+    }
+
+    Map<String, String> variables(Deployment.Dependencies dependencies) {
+        Map<String, String> variables = new TreeMap<>(common);
+        variables.putAll(own);
+        variables.keySet().removeIf(name -> !dependencies.command().uses(name));
+        return variables;
+    }
+
+    Map<String, String> buildVariables() {
+        Map<String, String> variables = new TreeMap<>();
+        for (Deployment.BuildCommand build : application.deployment().build().stream().toList()) {
+            variables.putAll(own);
+            variables.keySet().removeIf(name -> !build.uses(name));
+            common.forEach(variables::putIfAbsent);
+        }
+        return variables;
+    }
+
+    /** The command sees only its inputs, so it fails if it needs a file that they lack. */
+    String script(Deployment.Dependencies dependencies) {
+        return "%s && /bin/sh -c %s && /bin/ls -d -- %s >/dev/null && /bin/sync -f ."
+                .formatted(
+                        copy(source(), "-RP", dependencies.inputs()),
+                        ShellQuoting.quoted(dependencies.command().line()),
+                        ShellQuoting.line(dependencies.keep()));
+    }
+
+    /**
+     * The dependencies are copied, and not linked, because a build may change them while an earlier
+     * release runs.
+     */
+    String buildScript() {
+        List<String> commands = new ArrayList<>();
+        commands.add("/bin/cp -RP %s/. .".formatted(ShellQuoting.quoted(source().directory())));
+        for (Deployment.Dependencies dependencies :
+                application.deployment().dependencies().stream().toList()) {
+            commands.add("/bin/rm -rf -- " + ShellQuoting.line(dependencies.keep()));
+            commands.add(copy(directory(dependencies), "-a --reflink=auto", dependencies.keep()));
+            // The scripts of a Python environment would otherwise go on using the original.
+            commands.add(
+                    "/usr/bin/find %s -maxdepth 2 -path '*/bin/*' -type f -exec /bin/grep -qIF %s {} ';' -exec /bin/sed -i \"s,%2$s,$PWD,g\" {} +"
+                            .formatted(
+                                    ShellQuoting.line(dependencies.keep()),
+                                    directory(dependencies).directory()));
+        }
+        application
+                .deployment()
+                .build()
+                .ifPresent(
+                        build -> commands.add("/bin/sh -c " + ShellQuoting.quoted(build.line())));
+        commands.add("/bin/sync -f .");
+        return String.join(" && ", commands);
+    }
+
+    /** Returns the command that copies paths of a release into the working directory. */
+    private static String copy(Artifact from, String options, List<String> paths) {
+        return "(to=$PWD && cd %s && /bin/cp %s --parents -t \"$to\" -- %s)"
+                .formatted(
+                        ShellQuoting.quoted(from.directory()), options, ShellQuoting.line(paths));
+    }
+}

@@ -1,0 +1,265 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.LocalFiles;
+import io.aplomb.platform.model.Account;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Program;
+import io.aplomb.platform.node.Archive;
+import io.aplomb.platform.node.Extraction;
+import io.aplomb.platform.node.FileList;
+import io.aplomb.platform.node.HashCache;
+import io.aplomb.platform.node.Releases;
+import io.aplomb.platform.node.SourceTree;
+import io.aplomb.platform.plan.ApplicationPlanner;
+import io.aplomb.platform.plan.Observed;
+import io.aplomb.platform.plan.Origin;
+import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.plan.Revision;
+import io.aplomb.platform.plan.Rollback;
+import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.plan.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A change of one application, for which the last file that was applied describes the platform. The
+ * caller holds the {@link RunLock}. It can be repeated after an interruption.
+ *
+ * @param out receives the lines of the progress
+ */
+public record ApplicationChange(Cluster cluster, String name, Consumer<String> out) {
+    private static final Applier.Options OPTIONS =
+            new Applier.Options(_ -> false, List.of(), true, false);
+
+    /** Returns the application as the last file has it. */
+    public Application application() throws IOException {
+        return application(lastRevision());
+    }
+
+    private String self() throws IOException {
+        return cluster.snapshot().self();
+    }
+
+    private Revision lastRevision() throws IOException {
+        List<Revision> all = cluster.local().read(RunValue.REVISIONS).all();
+        if (all.isEmpty()) {
+            throw new IOException(
+                    "this version of Aplomb has applied no file yet; run: aplomb apply");
+        }
+        return all.getLast();
+    }
+
+    private Application application(Revision revision) throws IOException {
+        String self = self();
+        return revision.site(self)
+                .flatMap(site -> site.application(name))
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "the last file that was applied lacks %s or %s; run: aplomb apply"
+                                                .formatted(name, self)));
+    }
+
+    /** Returns the present copy of the application's files, or of its web archive or image. */
+    public Artifact files() throws IOException {
+        Revision revision = lastRevision();
+        Application application = application(revision);
+        List<String> paths = application.program().localPaths();
+        // The files of an agent are read by root.
+        if (paths.isEmpty()
+                || application.program() instanceof Program.Agent
+                || application.account().name().equals(Account.ROOT.name())) {
+            throw new IOException(
+                    "%s has no files that only an account other than root uses; release it with aplomb apply"
+                            .formatted(name));
+        }
+        return revision.files().of(application).artifacts().stream()
+                .filter(copy -> copy.source().equals(paths.getLast()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Releases other {@link #files}, as {@code apply} would.
+     *
+     * @param tree it has the name of the present copy
+     */
+    public void release(SourceTree tree, String author, String commit)
+            throws IOException, InterruptedException {
+        Revision last = lastRevision();
+        Application application = application(last);
+        Artifact present = files();
+        FileList files = FileList.scan(tree, HashCache.none());
+        files.warnings().forEach(warning -> out.accept("Warning: " + warning));
+        Set<Artifact> artifacts =
+                new HashSet<>(Set.of(Source.artifact(present.source(), files, present.reader())));
+        Map<String, Archive> archives =
+                new HashMap<>(Map.of(present.source(), Archive.of(files, present.reader())));
+        Platform site = last.site(self()).orElseThrow();
+        requireOwn(site, present);
+        for (Artifact bundle :
+                last.files().artifacts().stream().filter(Artifact::isForBackup).toList()) {
+            Source source = Source.readUnpacked(held(bundle)).with(present.source(), files);
+            artifacts.add(source.bundleArtifact());
+            archives.put(bundle.source(), source.bundle());
+        }
+        Map<String, String> texts = new HashMap<>(new Observer(cluster).systems(site));
+        texts.putAll(Source.inputs(application, files));
+        Revision next =
+                new Revision(
+                        author,
+                        System.currentTimeMillis(),
+                        last.text(),
+                        last.files().with(new LocalFiles(artifacts, texts)),
+                        last.lab());
+        Desired desired = Desired.of(site, next.files()).only(application, true);
+        Changes changes =
+                new Changes(
+                        cluster,
+                        copy ->
+                                archives.containsKey(copy.source())
+                                        ? archives.get(copy.source())
+                                        : unpacked(copy),
+                        desired,
+                        OPTIONS,
+                        out);
+        Observed observed = new Observer(cluster).observeAll(desired);
+        Plan plan = new ApplicationPlanner(name, desired, observed).release();
+        changes.run(observed, List.of(), steps(plan), false);
+        finish(desired, observed, plan, Origin.of(next, application, commit));
+        cluster.local().update(RunValue.REVISIONS, known -> known.with(next));
+        changes.prune(observed);
+        out.accept(
+                plan.changes().isEmpty()
+                        ? "No changes: %s has these files.".formatted(name)
+                        : "Released %s.".formatted(name));
+    }
+
+    /** The next rebuild would give these files to every application that names their path. */
+    private void requireOwn(Platform site, Artifact files) throws IOException {
+        for (Application other : site.applications()) {
+            if (!other.name().equals(name)
+                    && other.program().localPaths().contains(files.source())) {
+                throw new IOException(
+                        "%s shares its files with %s; release both with aplomb apply"
+                                .formatted(name, other.name()));
+            }
+        }
+    }
+
+    /**
+     * Returns to the files, commands, workers, jobs and variables of an earlier release. A failure
+     * undoes only its own step, because the present release is known to be bad.
+     */
+    void returnTo(Origin origin) throws IOException, InterruptedException {
+        Revision last = lastRevision();
+        Application present = application(last);
+        Application earlier = earlier(origin, last);
+        if (!earlier.account().name().equals(present.account().name())) {
+            throw new IOException(
+                    "that release had the account %s; apply its platform file instead"
+                            .formatted(earlier.account().name()));
+        }
+        Application wanted = present.returnedTo(earlier);
+        Desired desired =
+                Desired.of(
+                                last.site(self()).orElseThrow().with(wanted),
+                                last.files().with(origin.files()))
+                        .only(wanted, false);
+        Observed observed = new Observer(cluster).observeAll(desired);
+        Plan plan = new ApplicationPlanner(name, desired, observed).rollback();
+        StepRunner runner =
+                new Changes(cluster, this::unpacked, desired, OPTIONS, out).runner(true);
+        for (Step step : steps(plan)) {
+            out.accept(step.description());
+            if (step instanceof Step.Replace replace) {
+                new Rollout(cluster, name, out).replace(replace);
+            } else {
+                runner.run(step);
+            }
+        }
+        finish(desired, observed, plan, origin.by(cluster.author()));
+    }
+
+    /** This machine may have joined since then. */
+    private Application earlier(Origin origin, Revision last) throws IOException {
+        for (String machine : last.site(self()).orElseThrow().machines().keySet()) {
+            Optional<Application> found =
+                    last.site(origin.file(), machine).flatMap(site -> site.application(name));
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        throw new IOException(
+                "the file of that release has none of the present machines, or is no longer valid; see it with: aplomb app releases %s NUMBER"
+                        .formatted(name));
+    }
+
+    private static List<Step> steps(Plan plan) throws IOException {
+        List<String> obstacles = new ArrayList<>(plan.obstacles());
+        plan.confirmations().forEach(confirmation -> obstacles.add(confirmation.consequence()));
+        if (!obstacles.isEmpty()) {
+            throw new IOException("nothing was changed:\n  " + String.join("\n  ", obstacles));
+        }
+        return plan.changes();
+    }
+
+    private void finish(Desired desired, Observed observed, Plan plan, Origin origin)
+            throws IOException {
+        Element cib = new Observer(cluster).cib();
+        Set<String> resources = new HashSet<>(desired.resources());
+        Background.of(observed.cib(), name).forEach(former -> resources.add(former.id()));
+        // What an interrupted apply has changed elsewhere stays unfinished.
+        Rollback unfinished = observed.unfinished();
+        cluster.local()
+                .update(
+                        RunValue.ROLLBACK,
+                        _ ->
+                                unfinished.equals(Rollback.NONE)
+                                        ? unfinished
+                                        : unfinished.without(resources));
+        cluster.local()
+                .applications()
+                .record(
+                        history ->
+                                history.with(
+                                        name,
+                                        cib,
+                                        Optional.of(origin),
+                                        System.currentTimeMillis()));
+        plan.notes().forEach(note -> out.accept("Note: " + note));
+    }
+
+    /** Returns the archive of a copy that this machine has, for a machine that lacks it. */
+    private Archive unpacked(Artifact artifact) throws IOException {
+        SourceTree tree =
+                new SourceTree(
+                        held(artifact).directory().toRealPath().resolve(artifact.name()),
+                        artifact.name(),
+                        false);
+        return Archive.of(FileList.scan(tree, HashCache.none()), artifact.reader());
+    }
+
+    private Extraction.Release held(Artifact artifact) throws IOException {
+        Extraction.Release release = Releases.local(artifact.digest());
+        if (!Files.isDirectory(release.directory())) {
+            throw new IOException(
+                    "%s lacks %s (%s); run the command on a machine that has it"
+                            .formatted(self(), artifact.source(), artifact.digest()));
+        }
+        return release;
+    }
+}

@@ -1,0 +1,110 @@
+package io.aplomb.platform.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The contents of a {@link SourceTree} at one time. Immutable.
+ *
+ * @param entries their paths begin with the tree's name
+ * @param omitted the paths that the ignore file names, without their contents
+ */
+public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path> omitted) {
+    /** The paths that fit on the line of a warning. */
+    private static final int MAX_LISTED = 8;
+
+    /** Copies the lists. */
+    public FileList {
+        entries = List.copyOf(entries);
+        omitted = List.copyOf(omitted);
+    }
+
+    /** Lists a tree, and reads the files whose hashes the cache lacks. */
+    public static FileList scan(SourceTree tree, HashCache cache) throws IOException {
+        List<Manifest.Entry> entries = new ArrayList<>();
+        List<Path> omitted = new ArrayList<>();
+        tree.walk(cache, entries::add, omitted::add);
+        cache.save();
+        return new FileList(tree, entries, omitted);
+    }
+
+    /**
+     * Returns the list of a tree that has been extracted, without reading it.
+     *
+     * @param top its path in the manifest
+     */
+    public static FileList of(SourceTree tree, Manifest manifest, String top) {
+        return new FileList(
+                tree,
+                manifest.entries().stream()
+                        .filter(entry -> entry.isAtOrBelow(top))
+                        .map(entry -> entry.at(tree.name() + entry.path().substring(top.length())))
+                        .toList(),
+                List.of());
+    }
+
+    /** Returns warnings about files that may be copied, or left out, by mistake. */
+    public List<String> warnings() {
+        List<Path> settings = new ArrayList<>();
+        for (Manifest.Entry entry : entries) {
+            if (entry.kind().hasContents()
+                    && (entry.path().endsWith("/.env") || entry.path().endsWith("/.env.local"))) {
+                settings.add(Path.of(entry.path()));
+            }
+        }
+        String ignoreFile = tree.name() + "/" + SourceTree.OWN_IGNORE_FILE;
+        List<String> warnings = new ArrayList<>();
+        if (!settings.isEmpty()) {
+            warnings.add(
+                    "the release contains %s; if these are a developer's settings, name the file in %s"
+                            .formatted(listed(settings), ignoreFile));
+        }
+        if (!omitted.isEmpty() && !has(ignoreFile)) {
+            warnings.add(
+                    ".gitignore keeps %s out of the release; to choose what is left out, write %s"
+                            .formatted(listed(omitted), ignoreFile));
+        }
+        return warnings;
+    }
+
+    /** Returns whether the release has a file, given by its absolute path. */
+    public boolean includes(Path file) {
+        return file.startsWith(tree.path())
+                && has(Path.of(tree.name()).resolve(tree.path().relativize(file)).toString());
+    }
+
+    /**
+     * Returns a digest of a file or directory in the tree, which does not depend on the tree's
+     * name.
+     */
+    public Optional<String> digestOf(String relative) throws IOException {
+        String top = tree.name() + "/" + relative;
+        List<Manifest.Entry> part =
+                entries.stream()
+                        .filter(entry -> entry.isAtOrBelow(top))
+                        .map(entry -> entry.at(entry.path().substring(top.length())))
+                        .toList();
+        return part.isEmpty() ? Optional.empty() : Optional.of(new Manifest("", part).digest());
+    }
+
+    private boolean has(String path) {
+        return entries.stream().anyMatch(entry -> entry.path().equals(path));
+    }
+
+    private static String listed(List<Path> paths) {
+        String rest =
+                paths.size() > MAX_LISTED
+                        ? " and %d more".formatted(paths.size() - MAX_LISTED)
+                        : "";
+        return paths.stream()
+                .sorted(Comparator.comparingInt(Path::getNameCount))
+                .limit(MAX_LISTED)
+                .map(Path::toString)
+                .collect(Collectors.joining(", ", "", rest));
+    }
+}
