@@ -198,6 +198,51 @@ def release():
         measure(name, "apply")
         print(f"  node2 has received {received() - before:.1f} MB")
         require(Run("curl -fsS http://192.0.2.100/version", "client").text == version, "the release is not served")
+        begun = time.time()
+        wait_for("backup", lambda: "no verified backup yet" not in Run("aplomb backup status state || true").text, 2)
+        print(f"  its backup was verified {time.time() - begun:.0f} s later")
+    through_ssh()
+
+
+def through_ssh():
+    """The client is the laptop. The first run sends all files."""
+    Run("ssh-keygen -q -t ed25519 -N '' -f key; mkdir -p /etc/ssh/ssh_config.d; "
+        "printf 'IdentityFile %s/key\\nStrictHostKeyChecking no\\nUserKnownHostsFile /dev/null\\nLogLevel ERROR\\n' $PWD >/etc/ssh/ssh_config.d/lab.conf", "client")
+    for machine in "node1", "node2", "node3":
+        Run("mkdir -p /run/sshd; /usr/sbin/sshd -f /dev/null -h $PWD/key -o AuthorizedKeysFile=$PWD/key.pub -o StrictModes=no", machine)
+    Run("aplomb plan", "client")
+    Path("web/version").write_text("fourth\n")
+    print(f"apply of one changed file, through ssh: {Run('aplomb apply', 'client').seconds:.1f} s")
+    require(Run("curl -fsS http://192.0.2.100/version", "client").text == "fourth", "the release is not served")
+
+
+def dependencies():
+    """Adds an application with Express, which a real npm ci installs."""
+    Path("shop").mkdir()
+    Path("shop/package.json").write_text('{"dependencies": {"express": "4"}}')
+    subprocess.run(["npm", "install", "--package-lock-only"], cwd="shop", stdout=LOG, check=True)
+    registry = subprocess.check_output(["npm", "config", "get", "registry"], text=True).strip()
+    platform = Path("platform.yaml").read_text()
+    for name, version, word, installs, builds in (
+            ("first release of a Node application", 1, "a", 2, 2), ("a changed line", 2, "a", 0, 2), ("a changed variable", 2, "b", 0, 0)):
+        Path("shop/server.js").write_text(
+            f"require('express')().get('/shop/', (_, response) => response.send('{version}' + process.env.WORD)).listen(process.env.PORT)")
+        Path("platform.yaml").write_text(platform.replace("applications:\n", f"""applications:
+  shop:
+    on: [node1, node2]
+    path: /shop
+    port: 8100
+    files: shop
+    dependencies: {{run: npm ci, inputs: [package.json, package-lock.json], keep: node_modules, variables: [npm_config_*, NODE_*]}}
+    build: {{run: node --check server.js}}
+    command: node server.js
+    environment: {{WORD: {word}, npm_config_registry: "{registry}", NODE_OPTIONS: --use-openssl-ca}}
+""").replace("    health: /version", "    health: /version\n    port: 8080\n    database: portal"))
+        text = measure(name, "apply").text
+        counts = text.count("install the dependencies of shop"), text.count("build shop on")
+        print("  %d runs of npm ci, and %d builds" % counts)
+        require(counts == (installs, builds), "another number was expected")
+        require(Run("curl -fsS http://192.0.2.100/shop/", "client").text == f"{version}{word}", "the release is not served")
 
 
 def file_rates(name, directory, reader):
@@ -351,7 +396,7 @@ def rebuild():
 def main():
     print(f"{ENGINE} at scale {SCALE:g}")
     failed = False
-    for row in release, file_speed, file_backup, failover, backup, table, clone, replace, rebuild:
+    for row in release, dependencies, file_speed, file_backup, failover, backup, table, clone, replace, rebuild:
         name = row.__name__.replace("_", "-")
         if name in (sys.argv[5:] or [name]):
             try:

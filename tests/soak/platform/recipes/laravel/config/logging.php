@@ -1,0 +1,1 @@
+<?php return ['default' => env('LOG_CHANNEL'), 'channels' => ['stderr' => ['driver' => 'errorlog']]];

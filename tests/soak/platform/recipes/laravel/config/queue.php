@@ -1,0 +1,1 @@
+<?php return ['default' => 'database', 'connections' => ['database' => ['driver' => 'database', 'table' => 'jobs', 'queue' => 'default']]];
