@@ -25,7 +25,12 @@ class CommitsTest {
         var _ = RequiredTool.path("git");
         Files.writeString(
                 directory.resolve("platform.yaml"),
-                "name: shop\nmachines: {n1: 192.0.2.11}\napplications: {web: {on: n1, files: web, command: ./server}}\n");
+                """
+                name: shop
+                machines: {n1: 192.0.2.11}
+                entry: {address: 192.0.2.100}
+                applications: {web: {on: n1, files: web, command: ./server}}
+                """);
         Path server =
                 Files.writeString(
                         Files.createDirectory(directory.resolve("web")).resolve("server"), "");
