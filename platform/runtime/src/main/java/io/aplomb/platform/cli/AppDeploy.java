@@ -78,7 +78,7 @@ record AppDeploy(
         }
     }
 
-    /** An input that ends too early must not become a release, although tar accepts some. */
+    /** Stores the input as the account. A tar archive without its two end blocks is refused. */
     private static void receive(
             InputStream input, SystemAccount account, Path target, boolean isDirectory)
             throws IOException, InterruptedException {
