@@ -78,8 +78,9 @@ public record ResilienceState(
     }
 
     /**
-     * Returns whether the timeout of a connection shows only that a server is overloaded, because
-     * it has answered other requests meanwhile. Always false without relative ejection.
+     * Returns whether the timeout of a connection shows only an overload or a short loss of
+     * packets, because the server has answered a request in the last {@code waitedMs}. Always false
+     * without relative ejection.
      */
     public boolean excusesTimeout(ServerRuntime server, long waitedMs) {
         return relative != null

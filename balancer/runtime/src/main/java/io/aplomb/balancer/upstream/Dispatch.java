@@ -493,7 +493,7 @@ public final class Dispatch {
         if (failure != ErrorKind.CONNECT_TIMEOUT
                 || !failed.backendRuntime()
                         .safeguards()
-                        .excusesTimeout(failed, PeerComparison.SLOW_MS)) {
+                        .excusesTimeout(failed, PeerComparison.PAUSE_MS)) {
             failed.observer().connectionFailed();
         }
         if (nginx != null) {

@@ -41,6 +41,12 @@ record BalancerText(Platform platform) {
                     "option dontlognull",
                     "log-format \"%[date(0,us)] %b/%s %ci %{+Q}r %ST %B %Ta ms\"");
 
+    /**
+     * The timeout of a connection to an instance. Linux repeats a lost SYN after 1 s (RFC 6298
+     * section 2.1), and the answer to that one must still arrive in time.
+     */
+    private static final int CONNECT_MS = 1_100;
+
     private static final String DEFAULTS =
             """
 
@@ -48,14 +54,15 @@ record BalancerText(Platform platform) {
                 mode http
                 option redispatch 1
                 retries 3
-                timeout connect 1s
+                timeout connect %dms
                 timeout check 2s
                 timeout http-request 10s
                 timeout client 1m
                 timeout server 1m
                 timeout tunnel 1h
                 option close-websockets
-            """;
+            """
+                    .formatted(CONNECT_MS);
 
     private static final String CACHE =
             """
@@ -374,12 +381,14 @@ record BalancerText(Platform platform) {
 
     /**
      * The first refused connection takes a server down. With tcp-ut, a request on an idle
-     * connection to a machine that has lost its power does not wait for the server timeout.
+     * connection to a machine that has lost its power does not wait for the server timeout. The
+     * interval also limits a check's wait for its connection, so it is at least {@link
+     * #CONNECT_MS}. Two checks then outlast a loss of all packets for 2 s.
      */
     private static String checks(int intervalS) {
-        return ("default-server check inter %ds fastinter 200ms downinter 500ms fall 2 rise 1"
+        return ("default-server check inter %dms fastinter 200ms downinter 500ms fall 2 rise 1"
                         + " observe layer4 error-limit 1 on-error mark-down tcp-ut 5s")
-                .formatted(intervalS);
+                .formatted(Math.max(intervalS * 1_000L, CONNECT_MS));
     }
 
     private String server(Application application, String machine, int port) {

@@ -36,8 +36,10 @@ public final class PeerComparison<K> {
     /** A response that takes this long is slow. A trial does not wait for it. */
     public static final long SLOW_MS = 1_000;
 
+    /** A pause of a server or of the network that lasts no longer than this is not a fault. */
+    public static final long PAUSE_MS = 2_000;
+
     private static final long MIN_FAILING_MS = 3_200;
-    private static final long PAUSE_MS = 2_000;
     private static final int SUSPECT_EXCESS = 2;
     private static final int MIN_EXCESS = 3;
 
