@@ -14,10 +14,12 @@ jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=
 # The serial collector uses the least memory, but collects old objects only when the heap is full, in one long pause. The
 # proxy's connections do become old, so the proxy uses G1, which collects them concurrently (docs/reference/performance.md).
 # To save pauses, G1 may grow the heap only by one region at a time rather than double it, and HeapTrimmer takes that back.
-# NewSize keeps young collections rare while the heap is still small.
+# NewSize keeps young collections rare while the heap is still small. A heap that has shrunk is half full, so with the default
+# threshold of 45 % every young collection would start a concurrent cycle.
 usual_collector='-XX:+UseSerialGC'
 proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4 -XX:NewSize=8m
-  -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50 -XX:+ExplicitGCInvokesConcurrent'
+  -XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0 -XX:MaxHeapFreeRatio=50
+  -XX:InitiatingHeapOccupancyPercent=60 -XX:+ExplicitGCInvokesConcurrent'
 
 # The proxy compiles the JDK's own methods later than usual, since most that are hot during start-up are never needed again. It
 # returns the memory that the optimizing compiler has freed. A platform thread polls the sockets of the health checks, which

@@ -39,6 +39,7 @@ final class WorkerCommand {
                     "-XX:+UnlockExperimentalVMOptions",
                     "-XX:G1ExpandByPercentOfAvailable=0",
                     "-XX:MaxHeapFreeRatio=50",
+                    "-XX:InitiatingHeapOccupancyPercent=60",
                     HeapTrimmer.OPTION);
 
     /** The launcher's {@code proxy_options}, which apply with any collector. */
