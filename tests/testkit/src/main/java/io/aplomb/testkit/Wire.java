@@ -1,5 +1,7 @@
 package io.aplomb.testkit;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -186,6 +188,12 @@ public final class Wire implements Closeable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /** Asserts that the peer resets the connection without sending more data. */
+    public void expectReset() {
+        assertThatThrownBy(() -> socket.getInputStream().read())
+                .isInstanceOf(SocketException.class);
     }
 
     /** Closes the connection with a reset. */

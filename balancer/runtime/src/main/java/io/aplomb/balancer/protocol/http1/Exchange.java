@@ -617,7 +617,11 @@ final class Exchange {
     void responseDone(boolean serverMayStay, boolean clientMayStay) {
         boolean uploaded = upload.isFinished();
         unreadBodyLeft = !uploaded;
-        forwarder.releaseServer(serverMayStay && uploaded && ConnectionModes.keepServers(stream));
+        boolean keep = serverMayStay && uploaded && ConnectionModes.keepServers(stream);
+        if (!keep && hasServer() && !upload.hasBody()) {
+            server().avoidTimeWait();
+        }
+        forwarder.releaseServer(keep);
         finish(clientMayStay && uploaded);
     }
 

@@ -17,6 +17,7 @@ import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.tls.TlsSessionFacts;
 import io.aplomb.balancer.transport.Addresses;
+import io.aplomb.balancer.transport.Connections;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.transport.TcpMetrics;
@@ -639,6 +640,17 @@ final class ServerConnection extends ServerHandler {
     private void notifyIfEnded() {
         if (inputEnded && user != null) {
             user.serverEnded();
+        }
+    }
+
+    /**
+     * Makes the close after a complete response a reset, unless the server has already closed. An
+     * orderly close would keep the local port in TIME_WAIT for a minute. The request must have had
+     * no body, since the reset would discard what the server has not yet read.
+     */
+    void avoidTimeWait() {
+        if (fastCgi == null && isUsable() && !hasUnsent()) {
+            Connections.resetOnClose(channel());
         }
     }
 

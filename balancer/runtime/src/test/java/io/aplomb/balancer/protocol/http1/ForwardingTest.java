@@ -82,6 +82,20 @@ class ForwardingTest {
     }
 
     @Test
+    void server_thatHasAnnouncedButNotMadeItsClose_isResetSoThatNoPortStaysInUse() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = RunningProxy.start(config(origin));
+                Wire client = proxy.connect("f")) {
+            client.send("GET / HTTP/1.1\r\nhost: h\r\n\r\n");
+            Wire server = origin.accept();
+            server.readHead();
+            server.send("HTTP/1.0 200 OK\r\ncontent-length: 2\r\n\r\nhi");
+            assertThat(client.readMessage()).endsWith("hi");
+            server.expectReset();
+        }
+    }
+
+    @Test
     void request_plainGet_isForwardedAndAnswered() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
