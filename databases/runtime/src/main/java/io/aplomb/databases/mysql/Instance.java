@@ -218,6 +218,7 @@ final class Instance {
         command.addAll(additionalOptions);
         if (isMember()) {
             new UnsafeTables(this).noteUncleanStop();
+            new SelfRepair(this).repairTruncatedAria();
             dialect.starting();
         }
         launch(command);
@@ -244,7 +245,23 @@ final class Instance {
         disableService();
         createSocketDirectory();
         new SelfRepair(this).removeBlankCoordinatorLog();
-        environment.processes().start(installation.account(), command);
+        environment.processes().start(installation.account(), withTemporaryDirectory(command));
+    }
+
+    /**
+     * Gives the server its own directory for temporary files, unless one is configured. Every
+     * server that starts deletes the temporary tables in its directory, also those of other
+     * servers.
+     */
+    private List<String> withTemporaryDirectory(List<String> command)
+            throws IOException, InterruptedException {
+        if (installation.option("tmpdir").isPresent()
+                || command.stream().anyMatch(option -> option.matches("--(loose-)?tmpdir=.*"))) {
+            return command;
+        }
+        Path directory = installation.sibling("aplomb-tmp");
+        installation.account().createDirectory(directory);
+        return Stream.concat(command.stream(), Stream.of("--tmpdir=" + directory)).toList();
     }
 
     /** Returns the options that say where the data is, and where the server listens. */

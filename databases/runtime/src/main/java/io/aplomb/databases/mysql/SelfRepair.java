@@ -3,6 +3,7 @@ package io.aplomb.databases.mysql;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,12 @@ record SelfRepair(Instance instance) {
             Pattern.compile(
                     "Aria recovery failed|Aria engine: log initialization failed|Can't open and lock privilege tables: .*(crashed|corrupt|checksum|Incorrect|Aria)");
 
+    /** The first four bytes of version 1 of {@code aria_log_control}, in little-endian order. */
+    private static final int CONTROL_MAGIC = 0x010C_FEFE;
+
+    /** The offset of its checkpoint: a log's number in three bytes, and an offset in four. */
+    private static final int CHECKPOINT_AT = 34;
+
     /** Saves the files in the directory $1, and repairs the system tables with the program $2. */
     private static final String REPAIR_ARIA =
             """
@@ -32,6 +39,7 @@ record SelfRepair(Instance instance) {
             cp -a mysql aria_log* "$1"
             sync -f "$1"
             rm -f aria_log.*
+            [ -s aria_log_control ] || rm -f aria_log_control
             "$2" --no-defaults --silent --recover mysql/*.MAI
             "$2" --no-defaults --silent --zerofill mysql/*.MAI
             sync -f .
@@ -72,6 +80,41 @@ record SelfRepair(Instance instance) {
         if (!damaged || instance.isRunning()) {
             return false;
         }
+        runAriaRepair();
+        return true;
+    }
+
+    /**
+     * Repairs the system tables of a stopped server if Aria's control file is empty, or its log
+     * ends before the last checkpoint. With such a log, the server can loop for ever without a
+     * message.
+     */
+    void repairTruncatedAria() throws IOException, InterruptedException {
+        if (isAriaTruncated() && !instance.isRunning()) {
+            runAriaRepair();
+        }
+    }
+
+    private boolean isAriaTruncated() throws IOException, InterruptedException {
+        DataDirectory data = instance.data();
+        Path file = data.path().resolve("aria_log_control");
+        if (!Files.exists(file)) {
+            return false;
+        }
+        ByteBuffer control = ByteBuffer.allocate(CHECKPOINT_AT + 7).order(ByteOrder.LITTLE_ENDIAN);
+        try (FileChannel channel = data.account().system().open(file)) {
+            if (channel.read(control, 0) < 0) {
+                return true;
+            }
+        }
+        int number = control.getInt(CHECKPOINT_AT) & 0xFF_FFFF;
+        Path log = data.path().resolve("aria_log.%08d".formatted(number));
+        return control.getInt(0) == CONTROL_MAGIC
+                && Files.exists(log)
+                && Files.size(log) < Integer.toUnsignedLong(control.getInt(CHECKPOINT_AT + 3));
+    }
+
+    private void runAriaRepair() throws IOException, InterruptedException {
         DataDirectory data = instance.data();
         String program = instance.installation().program("aria_chk");
         data.write(Marker.SUSPECT, "");
@@ -91,6 +134,5 @@ record SelfRepair(Instance instance) {
                         "",
                         Instance.LONG_LIMIT);
         LOG.warn("the system tables were repaired, and their former files are in {}", kept);
-        return true;
     }
 }

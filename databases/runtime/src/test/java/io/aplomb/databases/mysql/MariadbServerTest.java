@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @SystemTest
 final class MariadbServerTest extends EngineScenarios {
@@ -195,13 +196,17 @@ final class MariadbServerTest extends EngineScenarios {
         return rows;
     }
 
-    @Test
-    void aServerThatCannotStartRepairsItsSystemTables() throws Exception {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dd if=/dev/zero of=$(ls aria_log.* | tail -n 1) bs=8192 seek=1 count=500 conv=notrunc",
+                "truncate -s 0 aria_log.*",
+                "truncate -s 0 aria_log_control"
+            })
+    void aServerThatCannotStartRepairsItsSystemTables(String damage) throws Exception {
         TestNode replica = replicas().getLast();
         replica.server().stop();
-        shell(
-                "cd $0; : >tc.log; chown --reference=. tc.log; dd if=/dev/zero of=aria_log.00000001 bs=8192 seek=1 count=500 conv=notrunc",
-                replica.data());
+        shell("cd $0; : >tc.log; chown --reference=. tc.log; " + damage, replica.data());
         replica.server().freeze();
         assertThat(obstacle(replica)).contains("may have lost rows");
         assertThat(replica.data().resolve("tc.log")).doesNotExist();
@@ -210,6 +215,17 @@ final class MariadbServerTest extends EngineScenarios {
                 .isDirectoryContaining("glob:**/tc-*");
         follow(replica, false);
         assertThat(obstacle(replica)).isEmpty();
+    }
+
+    @Test
+    void aServerThatStartsLeavesTheTemporaryTablesOfAnother() throws Exception {
+        TestNode replica = replicas().getLast();
+        try (Session client = primary().client()) {
+            client.execute("CREATE TEMPORARY TABLE app.scratch ENGINE = Aria AS SELECT 1 AS id");
+            replica.server().stop();
+            follow(replica, false);
+            client.execute("ALTER TABLE app.scratch ADD n INT");
+        }
     }
 
     @Test
