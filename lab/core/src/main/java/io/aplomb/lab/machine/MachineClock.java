@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +20,9 @@ public final class MachineClock {
                     "/usr/lib/aarch64-linux-gnu",
                     "/usr/lib64",
                     "/usr/lib");
+
+    private static final FileAttribute<?> PRIVATE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path directory;
 
@@ -42,7 +47,7 @@ public final class MachineClock {
         return new MachineClock(machine.directory());
     }
 
-    /** Installs a clock for all programs started on a machine from now on. */
+    /** Installs a clock for the programs that run as root on a machine from now on. */
     public static MachineClock install(LabMachine machine) throws IOException {
         Path library =
                 library()
@@ -52,7 +57,13 @@ public final class MachineClock {
                                                 "libfaketime is missing; install the package faketime"));
         MachineClock clock = of(machine);
         clock.jump(0);
-        machine.setVariable("LD_PRELOAD", library.toString());
+        // libfaketime ends a process that cannot open its parent's semaphore. The dynamic linker of
+        // another account cannot follow this link, and goes on without the library.
+        Path link =
+                Files.createDirectories(machine.directory().resolve("clock-library"), PRIVATE)
+                        .resolve("libfaketime.so");
+        Files.deleteIfExists(link);
+        machine.setVariable("LD_PRELOAD", Files.createSymbolicLink(link, library).toString());
         machine.setVariable("FAKETIME_TIMESTAMP_FILE", clock.file().toString());
         machine.setVariable("FAKETIME_DONT_FAKE_MONOTONIC", "1");
         // otherwise timed waits in a JVM take twice as long and use most of a CPU

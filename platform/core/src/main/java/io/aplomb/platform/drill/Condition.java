@@ -33,7 +33,7 @@ public enum Condition {
     TEMPORARY_DATA,
     /** The servers' disks have {@link #FREE_MB} left, and the application writes much. */
     LOW_DISK,
-    /** The clock of a replica's machine is {@link #SKEW_S} ahead. */
+    /** The clock of the daemon on a replica's machine is {@link #SKEW_S} ahead. */
     CLOCK_SKEW;
 
     /** The free space of a {@link #LOW_DISK}. The application's logs fill it within a minute. */
