@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,9 +18,6 @@ public final class MachineClock {
                     "/usr/lib/aarch64-linux-gnu",
                     "/usr/lib64",
                     "/usr/lib");
-
-    private static final FileAttribute<?> PRIVATE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path directory;
 
@@ -47,8 +42,22 @@ public final class MachineClock {
         return new MachineClock(machine.directory());
     }
 
-    /** Installs a clock for the programs that run as root on a machine from now on. */
+    /** Installs a clock for all programs started on a machine from now on. */
     public static MachineClock install(LabMachine machine) throws IOException {
+        return install(machine, "");
+    }
+
+    /**
+     * Like {@link #install(LabMachine)}, on a running machine, and only for root's programs that
+     * are not confined. libfaketime would end the balancer's data plane, which may not write to
+     * /dev/shm. Such a process cannot follow /proc/1/root, and starts without the library.
+     */
+    public static MachineClock installForRoot(LabMachine machine) throws IOException {
+        machine.runChecked("ls", "/proc/1/root/");
+        return install(machine, "/proc/1/root");
+    }
+
+    private static MachineClock install(LabMachine machine, String prefix) throws IOException {
         Path library =
                 library()
                         .orElseThrow(
@@ -57,13 +66,7 @@ public final class MachineClock {
                                                 "libfaketime is missing; install the package faketime"));
         MachineClock clock = of(machine);
         clock.jump(0);
-        // libfaketime ends a process that cannot open its parent's semaphore. The dynamic linker of
-        // another account cannot follow this link, and goes on without the library.
-        Path link =
-                Files.createDirectories(machine.directory().resolve("clock-library"), PRIVATE)
-                        .resolve("libfaketime.so");
-        Files.deleteIfExists(link);
-        machine.setVariable("LD_PRELOAD", Files.createSymbolicLink(link, library).toString());
+        machine.setVariable("LD_PRELOAD", prefix + library);
         machine.setVariable("FAKETIME_TIMESTAMP_FILE", clock.file().toString());
         machine.setVariable("FAKETIME_DONT_FAKE_MONOTONIC", "1");
         // otherwise timed waits in a JVM take twice as long and use most of a CPU

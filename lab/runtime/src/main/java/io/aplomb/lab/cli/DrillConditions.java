@@ -59,7 +59,7 @@ final class DrillConditions {
     private MachineClock clock(LabMachine machine) throws IOException {
         MachineClock clock = clocks.get(machine);
         if (clock == null) {
-            clock = MachineClock.install(machine);
+            clock = MachineClock.installForRoot(machine);
             clocks.put(machine, clock);
             machine.shutDown();
             String _ = PowerCommands.machine("start", machine);
