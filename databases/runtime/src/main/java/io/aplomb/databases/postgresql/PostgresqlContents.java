@@ -276,6 +276,16 @@ final class PostgresqlContents implements Contents {
         return row(heldTable, DEFINITION) + "/" + row(heldTable, heldRow);
     }
 
+    /** See the manual, "Hot Standby", "Handling Query Conflicts". */
+    @Override
+    public void keepVersions(String table) throws IOException {
+        if (table.isEmpty()) {
+            session.disconnect();
+        } else {
+            session.keepSnapshot(Name.of(table).database());
+        }
+    }
+
     /** Checks that each B-tree index is ordered, and has every row of the table. */
     @Override
     public Checked checkTable(String table) throws IOException {

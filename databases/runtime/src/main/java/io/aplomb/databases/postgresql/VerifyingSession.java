@@ -42,9 +42,10 @@ final class VerifyingSession implements AutoCloseable {
     private volatile @Nullable Session monitor;
     private volatile long pid;
 
-    /** The start of the running statement; 0 if there is none. */
+    /** The start of the running statement or of the kept snapshot; 0 if there is none. */
     private volatile long busySinceMs;
 
+    private volatile boolean keepsSnapshot;
     private volatile boolean yielded;
     private volatile boolean closed;
 
@@ -74,6 +75,18 @@ final class VerifyingSession implements AutoCloseable {
                 throw new Contents.DamagedException(node, String.valueOf(failed.getMessage()));
             }
             throw yielded ? new IOException("other sessions were waiting for it", failed) : failed;
+        }
+    }
+
+    /** Keeps a transaction with a snapshot open in a database, until {@link #disconnect}. */
+    void keepSnapshot(String wanted) throws IOException {
+        if (!keepsSnapshot) {
+            connected(wanted)
+                    .execute(
+                            "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;"
+                                    + " SET LOCAL idle_in_transaction_session_timeout = 0; SELECT");
+            keepsSnapshot = true;
+            busySinceMs = SystemClock.nowMs();
         }
     }
 
@@ -129,7 +142,11 @@ final class VerifyingSession implements AutoCloseable {
     }
 
     private void cancel() throws IOException {
-        monitor().execute("SELECT pg_cancel_backend(%d)".formatted(pid));
+        if (keepsSnapshot) {
+            disconnect();
+        } else {
+            monitor().execute("SELECT pg_cancel_backend(%d)".formatted(pid));
+        }
     }
 
     /** Ends the connection, which would keep its database from being dropped. */
@@ -137,6 +154,7 @@ final class VerifyingSession implements AutoCloseable {
         Session known = session;
         session = null;
         busySinceMs = 0;
+        keepsSnapshot = false;
         if (known != null) {
             known.close();
         }

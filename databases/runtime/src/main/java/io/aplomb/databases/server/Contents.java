@@ -130,6 +130,13 @@ public interface Contents extends AutoCloseable {
      */
     boolean release() throws IOException, InterruptedException;
 
+    /**
+     * Keeps a primary from removing the present versions of a table's rows, which would interrupt a
+     * replica's {@link #checkTable}. That lasts until it is called with an empty name, or until
+     * another session waits because of it. A repeated call has no further effect.
+     */
+    default void keepVersions(String table) throws IOException, InterruptedException {}
+
     /** Runs the server's own check of a table's indexes. */
     default Checked checkTable(String table) throws IOException, InterruptedException {
         return Checked.NOTHING;

@@ -6,6 +6,7 @@ import io.aplomb.databases.model.Verification.Finding;
 import io.aplomb.databases.model.Verification.Kind;
 import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.Contents.Table;
+import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +25,9 @@ import java.util.function.Supplier;
  * own checks. The primary gets only the checks. Not thread-safe.
  */
 public final class Comparison {
+    /** Shorter than the time after which the primary's node ends an unused session. */
+    private static final long RENEWAL_INTERVAL_MS = 20_000;
+
     /** The attempts at one place in a table. They outlast a short lock or schema change. */
     private static final int ATTEMPTS = 5;
 
@@ -164,6 +168,7 @@ public final class Comparison {
                                 && copy != null
                                 && table.definition().equals(copy.definition());
                 verifyTable(
+                        servers,
                         name,
                         new TableComparison(servers, name, agree),
                         agree && table != null ? table.weakness() : "");
@@ -171,12 +176,13 @@ public final class Comparison {
         }
     }
 
-    private void verifyTable(String name, TableComparison comparison, String weakness)
+    private void verifyTable(
+            Servers servers, String name, TableComparison comparison, String weakness)
             throws IOException, InterruptedException {
         work = name;
         try {
             if (isPrimary() || isEqual(name, comparison, weakness)) {
-                record(retry(() -> "", () -> own.contents().checkTable(name)));
+                record(retry(() -> "", () -> checkTable(servers, name)));
             }
             failedTables = 0;
         } catch (AbortedException aborted) {
@@ -187,6 +193,35 @@ public final class Comparison {
             if (++failedTables == MAX_FAILED_TABLES) {
                 throw new AbortedException("the remaining tables, after too many failures");
             }
+        }
+    }
+
+    /**
+     * Runs the server's check of a table. On a replica, a long check conflicts with the removal of
+     * old rows. After a failure, the primary therefore keeps them for another attempt.
+     */
+    private Contents.Checked checkTable(Servers servers, String name)
+            throws IOException, InterruptedException {
+        try {
+            return own.contents().checkTable(name);
+        } catch (IOException failed) {
+            if (isPrimary() || failed instanceof Contents.DamagedException) {
+                throw failed;
+            }
+        }
+        Loop renewal =
+                new Loop(
+                        "db-verify-renewal",
+                        () -> primary.contents().keepVersions(name),
+                        () -> RENEWAL_INTERVAL_MS);
+        try {
+            primary.contents().keepVersions(name);
+            servers.catchUp();
+            renewal.start();
+            return own.contents().checkTable(name);
+        } finally {
+            var _ = renewal.stop(limits.lag());
+            primary.contents().keepVersions("");
         }
     }
 

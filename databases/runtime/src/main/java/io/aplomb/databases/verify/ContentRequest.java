@@ -35,6 +35,7 @@ public record ContentRequest(
         CLOCK,
         HOLD,
         RELEASE,
+        KEEP_VERSIONS,
         CHECK_TABLE,
         CHECK_FILES,
         CLOSE
@@ -86,6 +87,10 @@ public record ContentRequest(
             case CLOCK -> done(contents.clockMs());
             case HOLD -> done(contents.hold(table, text, number));
             case RELEASE -> done(contents.release());
+            case KEEP_VERSIONS -> {
+                contents.keepVersions(table);
+                yield done("");
+            }
             case CHECK_TABLE -> checked(contents.checkTable(table));
             case CHECK_FILES -> checked(contents.checkFiles(number));
             case CLOSE -> done("");

@@ -128,6 +128,11 @@ public final class RemoteContents implements Contents {
     }
 
     @Override
+    public void keepVersions(String table) throws IOException, InterruptedException {
+        call(Method.KEEP_VERSIONS, table, "", 0);
+    }
+
+    @Override
     public Checked checkTable(String table) throws IOException, InterruptedException {
         return Objects.requireNonNull(call(Method.CHECK_TABLE, table, "", 0).checked());
     }

@@ -198,6 +198,29 @@ final class PostgresqlObstaclesTest {
         }
     }
 
+    @Test
+    void aVerification_ofALargeIndex_outlastsTheRemovalOfOldRows() throws Exception {
+        try (Session writer = primary.instance().connect(Session.MONITOR, "app", Polling.LIMIT)) {
+            // The function stands for the size: the check calls it for each row.
+            writer.execute(
+                    """
+                    CREATE SCHEMA large; SET search_path = large;
+                    CREATE FUNCTION slow(int) RETURNS int IMMUTABLE LANGUAGE sql
+                        AS 'SELECT $1 FROM pg_sleep(1)';
+                    CREATE TABLE indexed AS SELECT 1 AS i;
+                    CREATE INDEX ON indexed (slow(i));
+                    CREATE TABLE counter WITH (vacuum_truncate = off) AS SELECT 0 AS n
+                    """);
+            Comparisons.duringWrites(
+                    _ -> {
+                        writer.execute("UPDATE counter SET n = n + 1");
+                        writer.execute("VACUUM counter");
+                    },
+                    () -> assertThat(verify()).isEmpty());
+            writer.execute("DROP SCHEMA large CASCADE");
+        }
+    }
+
     private List<String> verify() throws InterruptedException {
         return Comparisons.findings(
                         Comparisons.compare(primary.server()::contents, replica.server()::contents))
