@@ -111,6 +111,11 @@ record Info(Map<String, String> fields) {
         return number("master_repl_offset");
     }
 
+    /** Returns the identifier of the stream to which {@link #offset} refers. */
+    String replicationId() {
+        return fields.getOrDefault("master_replid", "");
+    }
+
     /** Returns the offsets that the attached replicas have acknowledged, by node. */
     Map<String, Long> replicas() {
         Map<String, Long> offsets = new HashMap<>();

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Valkey or Redis server. Replication is asynchronous, so only the heartbeat waits for the {@link
@@ -49,8 +50,14 @@ public final class ValkeyServer implements DatabaseServer {
                     "(?m)^id=(\\d+) .* idle=(\\d+) flags=N .* user=%s "
                             .formatted(Instance.APPLICATION));
 
+    private static final String UNKNOWN_POSITION =
+            "its position is unknown, because FLUSHALL has removed the heartbeat";
+
+    private record Seen(Heartbeat heartbeat, String replicationId) {}
+
     private final Environment environment;
     private final Instance instance;
+    private volatile @Nullable Seen seen;
 
     /** The planner sets it again after a restart of the daemon. */
     private volatile Quorum quorum = Quorum.NONE;
@@ -176,7 +183,7 @@ public final class ValkeyServer implements DatabaseServer {
             return new Observation.Unavailable("the server is loading its data");
         }
         Heartbeat heartbeat = Heartbeat.read(connection);
-        Position position = heartbeat.position(info.offset());
+        Position position = position(connection, heartbeat, info);
         String problem = info.problem().orElse(DiskSpace.of(instance.data().path()).problem());
         if (problem.isEmpty()) {
             problem = info.warning();
@@ -186,8 +193,37 @@ public final class ValkeyServer implements DatabaseServer {
         }
         long lagMs =
                 heartbeat.exists() ? Math.max(0, System.currentTimeMillis() - heartbeat.atMs()) : 0;
+        boolean unknown = info.isStreaming() && !position.includes(Position.START);
         return new Observation.Replica(
-                position, info.isStreaming(), lagMs, problem, info.failsToPersist());
+                position,
+                info.isStreaming(),
+                lagMs,
+                unknown && problem.isEmpty() ? UNKNOWN_POSITION : problem,
+                unknown || info.failsToPersist());
+    }
+
+    /**
+     * Returns the server's position. If {@code FLUSHALL} has removed the heartbeat, the last one
+     * that was seen in the same stream of replication takes its place.
+     */
+    private Position position(ValkeyConnection connection, Heartbeat heartbeat, Info info)
+            throws IOException {
+        Seen last = seen;
+        if (heartbeat.exists()) {
+            seen = new Seen(heartbeat, info.replicationId());
+        } else if (last != null
+                && last.replicationId().equals(info.replicationId())
+                && hasFlushed(connection)) {
+            return last.heartbeat().position(info.offset());
+        }
+        return heartbeat.position(info.offset());
+    }
+
+    /** A copy of the primary that fails while it is loaded also leaves the server empty. */
+    private static boolean hasFlushed(ValkeyConnection connection) throws IOException {
+        return Info.parse(String.join("", connection.call("INFO", "commandstats")))
+                .fields()
+                .containsKey("cmdstat_flushall");
     }
 
     @Override
@@ -275,7 +311,7 @@ public final class ValkeyServer implements DatabaseServer {
                 throw new IOException("the server has been promoted by hand");
             }
             Instance.detach(connection);
-            return Heartbeat.read(connection).position(connection.info().offset());
+            return position(connection, Heartbeat.read(connection), connection.info());
         }
     }
 

@@ -319,6 +319,17 @@ final class ValkeyServerTest {
         call("n2", "FLUSHALL");
         follow(third, "n2");
         assertThat(third.freeze().includes(Position.START)).isFalse();
+
+        follow(third, "n2");
+        assertThat(((Observation.Replica) third.observe()).preventsPromotion()).isTrue();
+        assertThat(second.probe(LIMIT, LIMIT)).isEqualTo(Health.ALIVE);
+        Position seen = ((Observation.Replica) third.observe()).received();
+        try (ValkeyConnection client = connect("n2", "first")) {
+            client.call("FLUSHALL");
+            client.call("WAIT", 1, 0);
+        }
+        assertThat(seen.includes(Position.START)).isTrue();
+        assertThat(third.freeze().includes(seen)).isTrue();
     }
 
     @Test
