@@ -58,15 +58,14 @@ final class Follower {
 
     void follow() throws IOException, InterruptedException {
         boolean usable = hasUsableData();
-        if (usable && step.request() != Member.Request.ADOPT) {
-            // This work overlaps with the promotion.
-            standby.ensureRunning();
-            if (!isStreaming()) {
-                standby.detach();
-            }
-        }
+        // This work overlaps with the promotion.
+        boolean inaccessible = usable && step.request() != Member.Request.ADOPT && !startDetached();
         try (Session primary = awaitPrimary()) {
-            if (usable) {
+            if (inaccessible) {
+                // The end of its log is unknown, so it may have writes that the primary lacks.
+                reserveSlot(primary);
+                rebuild.cloneIfRoom(true);
+            } else if (usable) {
                 standby.ensureRunning();
                 attachOrRebuild(primary);
             } else {
@@ -80,6 +79,20 @@ final class Follower {
                         "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE"
                                 + " starts_with(slot_name, '%s')".formatted(Upstream.SLOT_PREFIX));
         rebuild.complete();
+    }
+
+    /** Starts the standby, and detaches it unless it streams. Returns whether it can be queried. */
+    private boolean startDetached() throws IOException, InterruptedException {
+        try {
+            standby.ensureRunning();
+        } catch (Instance.AwaitsLogException stuck) {
+            LOG.warn("{}; cloning the primary", stuck.getMessage());
+            return false;
+        }
+        if (!isStreaming()) {
+            standby.detach();
+        }
+        return true;
     }
 
     private boolean hasUsableData() throws IOException {

@@ -50,6 +50,25 @@ final class Instance implements AutoCloseable {
     private static final Pattern FOREIGN_SENDER =
             Pattern.compile("postgres: (.*?: )?walsender (?!%s )".formatted(Session.REPLICATION));
 
+    /** The time for which a standby that accepts no connection may wait for more WAL. */
+    private static final Duration LOG_WAIT_LIMIT = Duration.ofSeconds(10);
+
+    private static final Pattern RESUMED =
+            Pattern.compile("starting PostgreSQL|started streaming WAL");
+
+    /**
+     * The failure of a standby that has replayed all its WAL, and still accepts no connection. That
+     * happens if a transaction with more than 64 subtransactions was open at its last checkpoint
+     * (manual, "Hot Standby", "Caveats").
+     */
+    static final class AwaitsLogException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        AwaitsLogException(IOException refusal) {
+            super("the server accepts no connection until it gets more WAL", refusal);
+        }
+    }
+
     private final Environment environment;
     private final Installation installation;
     private final DataDirectory data;
@@ -264,10 +283,20 @@ final class Instance implements AutoCloseable {
                 if (isPermanent(refused) && poll.elapsed().compareTo(Session.TIMEOUT) > 0) {
                     throw refused;
                 }
+                if (poll.elapsed().compareTo(LOG_WAIT_LIMIT) > 0 && awaitsLog()) {
+                    throw new AwaitsLogException(refused);
+                }
                 environment.progress(written.text());
                 poll.pauseOrFail("the server has not started");
             }
         }
+    }
+
+    /** Returns whether the server has last reported that it is at the end of its WAL. */
+    private boolean awaitsLog() {
+        return processes.logTail().reversed().stream()
+                .takeWhile(line -> !RESUMED.matcher(line).find())
+                .anyMatch(line -> line.contains("waiting for WAL to become available"));
     }
 
     /**

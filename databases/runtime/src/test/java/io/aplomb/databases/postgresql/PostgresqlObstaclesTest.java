@@ -356,6 +356,24 @@ final class PostgresqlObstaclesTest {
     }
 
     @Test
+    void aStandby_thatRestartsDuringManySubtransactions_isClonedByItself() throws Exception {
+        try (Session writer = primary.instance().connect(Session.MONITOR, "app", Polling.LIMIT)) {
+            writer.execute("SET search_path = public; CREATE TABLE parts (i int)");
+            writer.execute(
+                    """
+                    BEGIN; DO 'BEGIN FOR i IN 1..200 LOOP
+                      BEGIN INSERT INTO parts VALUES (i); EXCEPTION WHEN others THEN NULL; END;
+                    END LOOP; END'
+                    """);
+            stopReplicaAtCheckpoint();
+            writer.execute("COMMIT; DROP TABLE parts");
+        }
+        assertThatThrownBy(replica.server()::freeze).hasMessageContaining("more WAL");
+        follow(Member.Request.NONE);
+        assertThat(((Observation.Replica) replica.server().observe()).streaming()).isTrue();
+    }
+
+    @Test
     void changedDurability_isRestored_andALastingBacklogPreventsAPromotion() throws Exception {
         primary.query("ALTER SYSTEM SET synchronous_commit = local");
         primary.server().restoreAccess();
