@@ -71,6 +71,7 @@ final class ActiveCondition implements AutoCloseable {
         if (condition == Condition.GLOBAL_LOCK) {
             allowGlobalLock(true);
         } else if (condition == Condition.CLOCK_SKEW) {
+            site.awaitRedundancy(); // the removal of the last round's tables can cause a clone
             String set = site.sets().getFirst();
             boolean alone = site.servers(set).size() == 1;
             lab.skewClock(alone ? site.primary(set) : site.replica(set), Condition.SKEW_S);
