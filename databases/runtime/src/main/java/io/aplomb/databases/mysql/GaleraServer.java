@@ -250,6 +250,11 @@ public final class GaleraServer implements DatabaseServer {
     }
 
     @Override
+    public long unsafeSchemaChanges() throws IOException {
+        return ordinary.unsafeSchemaChanges();
+    }
+
+    @Override
     public List<String> sessionWarnings() throws IOException {
         return ordinary.sessionWarnings();
     }

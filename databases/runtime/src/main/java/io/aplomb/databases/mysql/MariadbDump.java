@@ -44,12 +44,14 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
     /** Copies all databases. The session on the primary is used only for queries. */
     void run(Session primary) throws IOException, InterruptedException {
         List<Table> tables = Tables.nontransactional(primary);
-        copy(tables);
+        boolean history = !Tables.versioned(primary).isEmpty() && Tables.dumpsHistory(primary);
+        copy(tables, history ? List.of("--dump-history") : List.of());
         for (Table table : tables) {
             if (table.engine().equals("MEMORY")) {
                 keepRows(table);
             }
         }
+        new FloatValues(upstream, scratch).correct();
     }
 
     /**
@@ -69,8 +71,10 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
         }
     }
 
-    private void copy(List<Table> tables) throws IOException, InterruptedException {
+    private void copy(List<Table> tables, List<String> common)
+            throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(EVERYTHING);
+        options.addAll(common);
         if (tables.isEmpty()) {
             options.add("--single-transaction");
             pipe("mysql", options);
@@ -78,7 +82,7 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
                 .allMatch(table -> (table.database() + table.name()).matches("[\\w$-]+"))) {
             options.add("--single-transaction");
             tables.forEach(table -> options.add("--ignore-table=" + table));
-            copyUnderLock(tables, options);
+            copyUnderLock(tables, common, options);
         } else {
             // Other names may not survive the command line.
             options.add("--lock-all-tables");
@@ -86,7 +90,7 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
         }
     }
 
-    private void copyUnderLock(List<Table> tables, List<String> options)
+    private void copyUnderLock(List<Table> tables, List<String> common, List<String> options)
             throws IOException, InterruptedException {
         try (Session lock = upstream.connect();
                 Session target = scratch.connect()) {
@@ -107,8 +111,8 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
                             .collect(Collectors.joining(", ", "FLUSH TABLES ", " WITH READ LOCK"));
             new Poll(LOCK_LIMIT, LOCK_PAUSE_MS).repeat(() -> lock.rows(statement));
             for (Map.Entry<String, List<String>> each : names.entrySet()) {
-                List<String> arguments =
-                        new ArrayList<>(List.of("--skip-lock-tables", "--", each.getKey()));
+                List<String> arguments = new ArrayList<>(common);
+                arguments.addAll(List.of("--skip-lock-tables", "--", each.getKey()));
                 arguments.addAll(each.getValue());
                 pipe(each.getKey(), arguments);
             }

@@ -63,6 +63,7 @@ final class MysqlContents implements Contents {
         Map<String, List<Session.Row>> columns =
                 reader.rows(TableLayout.COLUMNS + OF_APPLICATIONS).stream()
                         .collect(Collectors.groupingBy(MysqlContents::name));
+        Set<String> rounded = rounded();
         List<Table> tables = new ArrayList<>();
         for (Session.Row row : reader.rows(TABLES + OF_APPLICATIONS)) {
             boolean indirect = INDIRECT_ENGINES.contains(row.get("e").toLowerCase(Locale.ROOT));
@@ -74,9 +75,19 @@ final class MysqlContents implements Contents {
                                             columns.getOrDefault(name(row), List.of()))),
                             row.number("b"),
                             indirect ? "a %s table stores no rows".formatted(row.get("e")) : "",
-                            weakness(row.get("e"))));
+                            rounded.contains(name(row))
+                                    ? "a clone rounds its FLOAT values, so change them to DOUBLE"
+                                    : weakness(row.get("e"))));
         }
         return tables;
+    }
+
+    private Set<String> rounded() throws IOException {
+        return Tables.clones(engine)
+                ? reader.run(FloatValues::rounded).stream()
+                        .map(table -> TableNames.join(List.of(table.database(), table.name())))
+                        .collect(Collectors.toSet())
+                : Set.of();
     }
 
     /**

@@ -270,6 +270,14 @@ public final class MysqlServer implements DatabaseServer {
         }
     }
 
+    /** MariaDB, unlike MySQL, accepts a new column with a default such as {@code uuid()}. */
+    @Override
+    public long unsafeSchemaChanges() throws IOException {
+        return environment.settings().engine().isMariadb()
+                ? Long.parseLong(instance.session().status("Com_alter_table"))
+                : 0;
+    }
+
     @Override
     public List<String> sessionWarnings() throws IOException {
         try (Session session = instance.connect(Session.TIMEOUT)) {

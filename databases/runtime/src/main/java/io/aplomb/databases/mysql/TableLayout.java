@@ -65,7 +65,12 @@ record TableLayout(String sqlName, List<Column> columns, String index, List<Colu
                     .formatted(
                             isShort()
                                     ? "HEX(CAST(%s AS BINARY))".formatted(sqlName())
-                                    : "SHA2(%s, 256)".formatted(sqlName()));
+                                    : "SHA2(%s, 256)".formatted(exact()));
+        }
+
+        /** The text of a FLOAT has only six digits. */
+        private String exact() {
+            return type.equals("float") ? sqlName() + " + 0e0" : sqlName();
         }
 
         private String length() {

@@ -15,6 +15,9 @@ final class Tables {
             WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
             """;
 
+    /** The type of a table that has a history. */
+    static final String VERSIONED = "SYSTEM VERSIONED";
+
     /** The storage engines that keep no rows of their own. */
     private static final Set<String> WITHOUT_ROWS =
             Set.of("BLACKHOLE", "FEDERATED", "MRG_MyISAM", "MRG_MYISAM", "SPIDER");
@@ -51,6 +54,32 @@ final class Tables {
         return select(session, "AND engine <> 'InnoDB' ORDER BY 1, 2");
     }
 
+    /** Returns the {@code table_type} of a table, which is empty if it does not exist. */
+    static String type(Session session, Table table) throws IOException {
+        return session.row(
+                        "SELECT table_type AS t FROM information_schema.tables WHERE table_schema = %s AND table_name = %s"
+                                .formatted(
+                                        Session.literal(table.database()),
+                                        Session.literal(table.name())))
+                .get("t");
+    }
+
+    /**
+     * Returns whether mariadb-dump can write the history of the tables that have one. It can since
+     * version 10.11, unless a history is ordered by transaction.
+     */
+    static boolean dumpsHistory(Session session) throws IOException {
+        return !session.rows("SHOW VARIABLES LIKE 'system_versioning_insert_history'").isEmpty()
+                && session.rows(
+                                "SELECT 1 FROM information_schema.columns WHERE generation_expression = 'ROW START' AND data_type = 'bigint'")
+                        .isEmpty();
+    }
+
+    /** Returns the tables that have a history. */
+    static List<Table> versioned(Session session) throws IOException {
+        return select(session, "AND table_type = '%s' ORDER BY 1, 2".formatted(VERSIONED));
+    }
+
     /** See {@link MysqlServer#uncovered}. */
     static List<String> uncovered(Session session, Engine engine) throws IOException {
         List<Table> tables = new ArrayList<>(nontransactional(session));
@@ -58,11 +87,27 @@ final class Tables {
                 table ->
                         WITHOUT_ROWS.contains(table.engine())
                                 || (clones(engine) && CLONED.contains(table.engine())));
-        return tables.isEmpty()
-                ? List.of()
-                : List.of(
-                        "a failover or a crash can lose the rows of %s; convert such tables to InnoDB"
-                                .formatted(names(tables)));
+        List<String> lines = new ArrayList<>();
+        if (!tables.isEmpty()) {
+            lines.add(
+                    "a failover or a crash can lose the rows of %s; convert such tables to InnoDB"
+                            .formatted(names(tables)));
+        }
+        if (clones(engine)) {
+            List<Table> rounded = FloatValues.rounded(session);
+            if (!rounded.isEmpty()) {
+                lines.add(
+                        "a clone rounds the FLOAT values of %s to six digits; change those columns to DOUBLE"
+                                .formatted(names(rounded)));
+            }
+            List<Table> versioned = versioned(session);
+            if (!versioned.isEmpty() && !dumpsHistory(session)) {
+                lines.add(
+                        "a clone loses the history of %s; use MariaDB 10.11 or later, and no history by transaction"
+                                .formatted(names(versioned)));
+            }
+        }
+        return lines;
     }
 
     /** Returns the advice about tables that are covered, but make a recovery slow. */
@@ -93,7 +138,7 @@ final class Tables {
     }
 
     /** Galera does not replicate such tables, and MySQL's clone leaves them empty. */
-    private static boolean clones(Engine engine) {
+    static boolean clones(Engine engine) {
         return engine.isMariadb() && !engine.isGroup();
     }
 

@@ -3,7 +3,9 @@ package io.aplomb.databases.node;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
+import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,9 +14,19 @@ import java.util.List;
  * events that call for a new comparison. Confined to the {@link Worker}.
  */
 final class MemberVerification {
+    private static final long SCHEMA_CHECK_INTERVAL_MS = 10_000;
+
+    /** The least time between two verifications for an application that keeps altering tables. */
+    private static final long SCHEMA_REQUEST_INTERVAL_MS = 3_600_000;
+
     private final SetStore store;
     private final Environment environment;
     private boolean cloned;
+
+    /** The server's count of schema changes at the last check; -1 before the first. */
+    private long schemaChanges = -1;
+
+    private long nextSchemaCheckMs = SystemClock.nowMs();
 
     MemberVerification(SetStore store, Environment environment) {
         this.store = store;
@@ -69,6 +81,25 @@ final class MemberVerification {
                             : List.of(self);
             store.verifications().update(state -> state.withRequests(nodes, nowMs));
             environment.processes().forgetUncleanRestart();
+        }
+    }
+
+    /** Has the replicas compared after a schema change on the primary that may have gone wrong. */
+    void checkSchema(ReplicaSet set, DatabaseServer server)
+            throws IOException, InterruptedException {
+        long nowMs = SystemClock.nowMs();
+        if (!set.primary().equals(environment.node())) {
+            schemaChanges = -1;
+        } else if (nowMs >= nextSchemaCheckMs) {
+            nextSchemaCheckMs = nowMs + SCHEMA_CHECK_INTERVAL_MS;
+            long count = server.unsafeSchemaChanges();
+            if (schemaChanges >= 0 && count > schemaChanges) {
+                List<String> nodes = set.replicas().stream().map(Member::node).toList();
+                store.verifications()
+                        .update(state -> state.withRequests(nodes, System.currentTimeMillis()));
+                nextSchemaCheckMs = nowMs + SCHEMA_REQUEST_INTERVAL_MS;
+            }
+            schemaChanges = count;
         }
     }
 }

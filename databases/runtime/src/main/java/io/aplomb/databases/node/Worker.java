@@ -108,6 +108,7 @@ final class Worker {
 
     private @Nullable Term busyTerm;
     private boolean following;
+    private boolean cloning;
 
     Worker(
             ClusterNode node,
@@ -321,7 +322,7 @@ final class Worker {
      * Keeps room on the disk, and among the connections. It acts only while the set has a primary,
      * so that no election waits for the queries.
      */
-    private void maintain(ReplicaSet set, Observation observed) {
+    private void maintain(ReplicaSet set, Observation observed) throws InterruptedException {
         if (!Verifier.hasPrimary(set) || SystemClock.nowMs() - maintainedMs < MAINTENANCE_MS) {
             return;
         }
@@ -337,6 +338,7 @@ final class Worker {
                 }
             }
             server.adjustRetainedLog();
+            verification.checkSchema(set, server);
         } catch (IOException failed) {
             LOG.debug("{}: cannot maintain the server: {}", set.name(), failed.getMessage());
         }
@@ -503,6 +505,7 @@ final class Worker {
         busyThread = Thread.currentThread();
         busyTerm = term;
         following = step instanceof Step.Follow;
+        cloning = step instanceof Step.Follow follow && follow.request() == Member.Request.CLONE;
     }
 
     /** Ends a step, and returns whether it has run without being cancelled. */
@@ -517,7 +520,14 @@ final class Worker {
 
     /** Cancels a step that the latest state has made pointless. */
     synchronized void cancelOutdatedStep() {
-        if (busyTerm != null && !busyTerm.equals(Term.of(store.set()))) {
+        ReplicaSet set = store.set();
+        boolean awaitsClone =
+                following
+                        && !cloning
+                        && set.find(node.self())
+                                .filter(self -> self.request() == Member.Request.CLONE)
+                                .isPresent();
+        if (busyTerm != null && (awaitsClone || !busyTerm.equals(Term.of(set)))) {
             cancelStep();
         }
     }

@@ -225,6 +225,14 @@ public interface DatabaseServer extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * Returns the number of schema changes since the server's start that may have given its
+     * replicas other rows, because each runs the statement itself.
+     */
+    default long unsafeSchemaChanges() throws IOException {
+        return 0;
+    }
+
     /** Releases what the server keeps for members that have been removed. */
     default void forgetServers() throws IOException {}
 

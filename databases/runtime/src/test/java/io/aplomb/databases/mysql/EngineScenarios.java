@@ -700,7 +700,11 @@ abstract class EngineScenarios {
     }
 
     void follow(TestNode node, boolean voter) throws Exception {
-        node.server().follow(new Step.Follow(primary().node(), epoch, voter, Member.Request.NONE));
+        follow(node, voter, Member.Request.NONE);
+    }
+
+    void follow(TestNode node, boolean voter, Member.Request request) throws Exception {
+        node.server().follow(new Step.Follow(primary().node(), epoch, voter, request));
     }
 
     private void promote(TestNode winner, Position floor, List<TestNode> voters) throws Exception {

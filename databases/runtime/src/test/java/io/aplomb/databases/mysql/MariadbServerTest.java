@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.verify.Comparisons;
 import io.aplomb.host.time.Poll;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
@@ -152,6 +154,53 @@ final class MariadbServerTest extends EngineScenarios {
             assertThat(replica.clones()).isEqualTo(clones + 1);
             client.execute("DROP TABLE app.visits");
         }
+    }
+
+    @Test
+    void aCloneKeepsFloatValuesAndHistories_orTheStatusNamesTheTable() throws Exception {
+        TestNode replica = replicas().getLast();
+        try (Session client = primary().client();
+                Session administrator = primary().administrator()) {
+            long changes = primary().server().unsafeSchemaChanges();
+            client.execute(
+                    "CREATE TABLE app.places (id INT PRIMARY KEY, f FLOAT, n INT DEFAULT 0,"
+                            + " t TIMESTAMP DEFAULT '2020-01-01' ON UPDATE NOW())",
+                    "INSERT INTO app.places (id, f) SELECT seq, 16777215 / seq FROM app.seq_1_to_6000",
+                    "CREATE TABLE app.prices (id INT PRIMARY KEY, p INT) WITH SYSTEM VERSIONING",
+                    "INSERT INTO app.prices VALUES (1, 10)",
+                    "UPDATE app.prices SET p = 20",
+                    "CREATE TABLE app.samples (id INT, f FLOAT)");
+            administrator.execute(
+                    "CREATE TRIGGER app.counts BEFORE UPDATE ON app.places FOR EACH ROW SET NEW.n = OLD.n + 1");
+            assertThat(primary().server().uncovered())
+                    .singleElement()
+                    .asString()
+                    .contains("rounds the FLOAT values of app.samples to");
+            client.execute("ALTER TABLE app.samples MODIFY f DOUBLE");
+            assertThat(primary().server().unsafeSchemaChanges()).isGreaterThan(changes);
+
+            follow(replica, false, Member.Request.CLONE);
+            for (String query :
+                    List.of(
+                            "SELECT SUM(CRC32(CONCAT_WS(' ', id, f + 0e0, n, t))) FROM app.places",
+                            "SELECT SUM(p) FROM app.prices FOR SYSTEM_TIME ALL",
+                            "SELECT COUNT(*) FROM information_schema.triggers WHERE trigger_name = 'counts'")) {
+                awaitValue(replica, query, administrator.column(query).getFirst());
+            }
+            try (Session copy = replica.administrator()) {
+                copy.executeUnlogged(
+                        "DROP TRIGGER app.counts",
+                        "UPDATE app.places SET f = 16777200, t = t WHERE id = 1");
+            }
+            assertThat(
+                            Comparisons.findings(
+                                    Comparisons.compare(
+                                            primary().server()::contents,
+                                            replica.server()::contents)))
+                    .anyMatch(line -> line.startsWith("DIFFERS app.places"));
+            client.execute("DROP TABLE app.places, app.prices, app.samples");
+        }
+        follow(replica, true);
     }
 
     @Test
