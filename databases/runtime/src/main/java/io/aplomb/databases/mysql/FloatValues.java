@@ -24,10 +24,6 @@ record FloatValues(Upstream upstream, ScratchServer scratch) {
             WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
             AND IFNULL(generation_expression, '') = '' AND\s""";
 
-    /** The exact value of a column, or NULL if its text is exact. */
-    private static final String EXACT =
-            "IF(%1$s <> CAST(CAST(%1$s AS CHAR) AS FLOAT), CAST(%1$s AS DOUBLE), NULL) AS f%2$d";
-
     /** Renames the files of the triggers in the data directory $0, from the suffix $1 to $2. */
     private static final String RENAME_TRIGGERS =
             "cd \"$0\"; for file in */*.$1; do [ ! -e \"$file\" ] || mv -- \"$file\" \"${file%.*}.$2\"; done";
@@ -114,7 +110,12 @@ record FloatValues(Upstream upstream, ScratchServer scratch) {
             throws IOException, InterruptedException {
         TableLayout layout = found.layout().orElseThrow();
         List<String> values = new ArrayList<>();
-        found.columns().forEach(column -> values.add(EXACT.formatted(column, values.size())));
+        for (String column : found.columns()) {
+            // The exact value, or NULL if the dump had it.
+            values.add(
+                    "IF(%1$s <> CAST(CAST(%1$s AS CHAR) AS FLOAT), CAST(%1$s AS DOUBLE), NULL) AS f%2$d"
+                            .formatted(column, values.size()));
+        }
         String query = "SELECT %s AS k, %s FROM %s WHERE %s ORDER BY %s LIMIT %d";
         // The copy's last key is the end, since the primary's table may grow without one.
         String last =
