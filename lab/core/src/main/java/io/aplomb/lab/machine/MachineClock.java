@@ -53,8 +53,9 @@ public final class MachineClock {
      * /dev/shm. Such a process cannot follow /proc/1/root, and starts without the library.
      */
     public static MachineClock installForRoot(LabMachine machine) throws IOException {
-        machine.runChecked("ls", "/proc/1/root/");
-        return install(machine, "/proc/1/root");
+        String prefix = "/proc/1/root";
+        machine.runChecked("ls", "--dereference", prefix);
+        return install(machine, prefix);
     }
 
     private static MachineClock install(LabMachine machine, String prefix) throws IOException {
