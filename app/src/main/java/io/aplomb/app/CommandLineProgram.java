@@ -35,6 +35,7 @@ import io.aplomb.lab.demo.DemoCommand;
 import io.aplomb.monitoring.report.AvailabilityCommand;
 import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
+import io.aplomb.platform.cli.DataCommands;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformCommands;
 import io.aplomb.platform.cli.PlatformSpec;
@@ -311,6 +312,9 @@ final class CommandLineProgram {
         }
         if (command.equals("secret") && RotateCommand.handles(arguments)) {
             return new RotateCommand(System.getenv(), out, err).run(arguments);
+        }
+        if (command.equals("db") && DataCommands.handles(arguments)) {
+            return new DataCommands(System.getenv(), out, err).run(arguments);
         }
         return Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments);
     }

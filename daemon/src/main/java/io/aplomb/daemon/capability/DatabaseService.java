@@ -4,6 +4,7 @@ import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.databases.admin.DatabaseAccessClient;
 import io.aplomb.databases.admin.DatabaseAdminClient;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.cli.DatabaseTool;
@@ -32,6 +33,8 @@ record DatabaseService(Databases databases, Backups backups) implements DaemonSe
         DatabaseTool tool = new DataTools(backups, programs, daemon).databaseTool();
         DatabaseAdminClient.addHandlers(
                 new AdminHandlers<>(admin, caller -> tool.admin(daemon.calls().apply(caller))));
+        DatabaseAccessClient.addHandlers(
+                new AdminHandlers<>(admin, caller -> tool.access(daemon.calls().apply(caller))));
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The code of the subcommands of a command that runs in the daemon, such as {@code aplomb mirror}.
@@ -71,8 +72,17 @@ public final class Subcommands<C extends CommandCall> {
 
     /** Checks that every subcommand of the table has its code, and returns this instance. */
     public Subcommands<C> complete() {
-        syntax.subcommands()
-                .forEach(each -> Check.state(has(each.name()), each.name() + " has no code"));
+        return completeExcept(Set.of());
+    }
+
+    /** Like {@link #complete}, if some subcommands run outside the daemon. */
+    public Subcommands<C> completeExcept(Set<String> others) {
+        syntax.subcommands().stream()
+                .map(Command::name)
+                .forEach(
+                        name ->
+                                Check.state(
+                                        has(name) || others.contains(name), name + " has no code"));
         return this;
     }
 
@@ -84,7 +94,12 @@ public final class Subcommands<C extends CommandCall> {
     /** Runs the subcommand that the first argument names, and returns the exit code. */
     public int run(ToolCall call, Context<C> context) throws CommandFailure, InterruptedException {
         Arguments arguments = call.parse(syntax);
-        Body<C> body = Check.present(bodies.get(arguments.name()), arguments.name());
+        Body<C> body = bodies.get(arguments.name());
+        if (body == null) {
+            throw CommandFailure.because(
+                    "the daemon does not run '%s'; use the command line"
+                            .formatted(arguments.name()));
+        }
         try {
             if (arguments.lacksName()) {
                 arguments = arguments.withOnlyName(kind, names.of(context.create(arguments)));

@@ -11,15 +11,21 @@ import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.cluster.cli.Tool;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.databases.admin.LocalDatabaseAccess;
+import io.aplomb.databases.client.DatabaseAccess;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.node.MemberClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The command {@code aplomb db}. Thread-safe. */
 public final class DatabaseTool implements Tool {
+    /** The subcommands that run a client program, and therefore not in the daemon. */
+    public static final Set<String> CLIENT_COMMANDS = Set.of("shell", "dump");
+
     private static final Command SYNTAX =
             CommandTable.get("db")
                     .withSettings(
@@ -45,7 +51,7 @@ public final class DatabaseTool implements Tool {
                     .add("pause", call -> SettingCommands.pause(call, true))
                     .add("resume", call -> SettingCommands.pause(call, false))
                     .add("set", SettingCommands::set)
-                    .complete();
+                    .completeExcept(CLIENT_COMMANDS);
 
     private final MemberClient peers;
     private final Tool pcs;
@@ -99,6 +105,11 @@ public final class DatabaseTool implements Tool {
     /** Returns the administration that reports to the caller. */
     public DatabaseAdmin admin(ToolCall call) {
         return context(call, Arguments.NONE).admin();
+    }
+
+    /** Returns the access to the data for a caller. */
+    public DatabaseAccess access(ToolCall call) {
+        return new LocalDatabaseAccess(context(call, Arguments.NONE).admin());
     }
 
     private DatabaseCall context(ToolCall call, Arguments arguments) {

@@ -229,6 +229,7 @@ public final class Databases implements AutoCloseable {
 
     /** Adds the handlers of the requests that {@link MemberClient} sends. */
     public void addHandlers(Operations operations) {
+        addAccessHandlers(operations);
         operations.on(
                 MemberClient.READ, request -> member(request.set()).contents().handle(request));
         operations
@@ -295,6 +296,11 @@ public final class Databases implements AutoCloseable {
                 .on(MemberClient.CAN_ROLL_BACK, set -> member(set).upgrader().canRollBack())
                 .on(MemberClient.COPY, request -> member(request.set()).copyData(request.id()))
                 .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
+    }
+
+    private void addAccessHandlers(Operations operations) {
+        operations.on(
+                MemberClient.ADMITS, request -> member(request.set()).admits(request.database()));
     }
 
     private boolean loadGroupKey(MemberClient.GroupKey key)

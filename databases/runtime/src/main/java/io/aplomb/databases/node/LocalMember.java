@@ -234,6 +234,15 @@ final class LocalMember {
                 lastHealth);
     }
 
+    boolean admits(OwnedDatabase database) {
+        try {
+            Optional<String> _ = server.checkAccess(database);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
     HandOverCheck handOverCheck() {
         return server.handOverCheck();
     }

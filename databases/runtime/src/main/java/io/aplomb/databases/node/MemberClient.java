@@ -65,6 +65,8 @@ public record MemberClient(Transport transport, Transport pooled) {
             new Operation<>("databases.password", Password.class, Boolean.class);
     static final Operation<Create, String[]> CLIENTS =
             new Operation<>("databases.clients", Create.class, String[].class);
+    static final Operation<Create, Boolean> ADMITS =
+            new Operation<>("databases.admits", Create.class, Boolean.class);
     static final Operation<Login, Boolean> HAS_LOGIN =
             new Operation<>("databases.has-login", Login.class, Boolean.class);
     static final Operation<String, Empty> PUBLISH_LOGIN =
@@ -240,6 +242,11 @@ public record MemberClient(Transport transport, Transport pooled) {
     /** Has the primary create a database and its owner, unless they exist. */
     public void createDatabase(String node, String set, OwnedDatabase database) throws IOException {
         transport.run(node, CREATE, new Create(set, database));
+    }
+
+    /** Returns whether a user can log in to a database on a node's server. */
+    public boolean admits(String node, String set, OwnedDatabase database) throws IOException {
+        return transport.call(node, ADMITS, new Create(set, database));
     }
 
     /** Has the primary perform a stage, and returns false if the user does not exist. */

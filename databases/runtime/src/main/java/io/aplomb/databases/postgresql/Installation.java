@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,9 +29,6 @@ record Installation(Account account, Path programs, int version, Path data, Path
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
     private static final Path DEBIAN_DATA = Path.of("/var/lib/postgresql");
     private static final Path DEBIAN_CONFIGURATION = Path.of("/etc/postgresql");
-
-    /** Beyond the newest version that is searched for. */
-    private static final int VERSION_LIMIT = 40;
 
     /**
      * Locates the server from the settings, or else where the packages of Debian and of the
@@ -52,7 +48,7 @@ record Installation(Account account, Path programs, int version, Path data, Path
         Optional<Path> chosen = environment.path(settings, Option.PROGRAM_DIRECTORY);
         List<Path> directories =
                 chosen.map(Stream::of)
-                        .orElseGet(Installation::usualDirectories)
+                        .orElseGet(ProgramDirectories::all)
                         .filter(each -> Files.isExecutable(each.resolve("postgres")))
                         .toList();
         String wanted = settings.text(Option.MAJOR_VERSION);
@@ -156,19 +152,6 @@ record Installation(Account account, Path programs, int version, Path data, Path
                         .formatted(
                                 version.isEmpty() ? "" : " " + version,
                                 version.isEmpty() ? "" : "-" + version));
-    }
-
-    private static Stream<Path> usualDirectories() {
-        Stream<String> versioned =
-                IntStream.iterate(VERSION_LIMIT, each -> each > 0, each -> each - 1)
-                        .boxed()
-                        .flatMap(
-                                each ->
-                                        Stream.of(
-                                                "/usr/lib/postgresql/" + each + "/bin",
-                                                "/usr/pgsql-" + each + "/bin"));
-        return Stream.concat(versioned, Stream.of("/usr/local/pgsql/bin", "/usr/bin"))
-                .map(Path::of);
     }
 
     private static Path usualData(int version) {

@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.databases.client.Login;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Engine;
@@ -106,6 +107,19 @@ public final class LoopbackSet implements AutoCloseable {
 
     public int port() {
         return set.settings().port();
+    }
+
+    /** Returns the application's login on the primary. */
+    public Login login() {
+        Settings settings = set.settings();
+        Login.Programs programs =
+                new Login.Programs(settings.engine(), settings.text(Option.PROGRAM_DIRECTORY), "");
+        return new Login(
+                "db",
+                new Login.Server("n1", "127.0.0.11", port(), 1, programs),
+                "app",
+                "app",
+                "secret");
     }
 
     /** Connects to the primary as the application. */

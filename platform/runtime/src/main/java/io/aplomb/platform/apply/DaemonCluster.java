@@ -9,8 +9,10 @@ import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.console.backend.Platform.Document;
 import io.aplomb.daemon.platform.AplombPlatform;
+import io.aplomb.databases.admin.DatabaseAccessClient;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.admin.DatabaseAdminClient;
+import io.aplomb.databases.client.DatabaseAccess;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
@@ -150,6 +152,11 @@ public final class DaemonCluster implements Cluster {
     @Override
     public DatabaseAdmin databases() {
         return new DatabaseAdminClient(channel());
+    }
+
+    /** Returns the access to the data of the replica sets. */
+    public DatabaseAccess databaseAccess() {
+        return new DatabaseAccessClient(channel());
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,28 +60,12 @@ record AppRun(Cluster cluster, Map<String, String> environment) {
         return exitCode;
     }
 
-    /**
-     * Starts a program in its own session. With root's terminal as its controlling terminal, it
-     * could type into root's shell (TIOCSTI). An interactive program gets a new pseudo-terminal
-     * from script(1), which stays root.
-     */
     private static Process start(ChildProcess.Command command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder().directory(new File(command.directory()));
+        ProcessBuilder builder =
+                new ProcessBuilder(command.arguments()).directory(new File(command.directory()));
         builder.environment().clear();
         builder.environment().putAll(command.environment());
-        ProcessBuilder _ = TerminalRelay.redirectOutput(builder);
-        if (Terminal.exists()) {
-            String line = "exec " + ShellQuoting.line(command.arguments());
-            return builder.command("script", "--quiet", "--return", "--command", line, "/dev/null")
-                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-        }
-        builder.command(
-                Stream.concat(Stream.of("setsid", "--wait"), command.arguments().stream())
-                        .toList());
-        Process process = TerminalRelay.redirectInput(builder).start();
-        TerminalRelay.copyInput(process);
-        return process;
+        return Terminal.start(builder);
     }
 
     private Instance local(List<Instance> instances) throws IOException {

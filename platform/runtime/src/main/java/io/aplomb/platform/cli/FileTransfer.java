@@ -109,6 +109,11 @@ record FileTransfer(
                 .toList();
     }
 
+    /** Fails unless a file can be created, and does not exist. */
+    static void checkNew(Path path) throws IOException {
+        check(path, Use.CREATED);
+    }
+
     private static void check(Path path, Use use) throws IOException {
         if (Files.isDirectory(path)) {
             throw new IOException("'%s' is a directory; name a file".formatted(path));

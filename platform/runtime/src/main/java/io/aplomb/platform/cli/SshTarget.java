@@ -22,6 +22,7 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The {@link Target} of a computer that is not a machine of the platform. It passes the arguments
@@ -37,6 +38,10 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         if (ConsoleTunnel.isNeeded(invocation)) {
             return ConsoleTunnel.of(invocation)
                     .run(firstRunning(invocation, Source.describe(invocation.file())));
+        }
+        Optional<Arguments> dump = DataCommands.parse(invocation, DataCommands.DUMP);
+        if (dump.isPresent()) {
+            return dump(invocation, new DumpFile(dump.get().operands().getLast(), err));
         }
         FileTransfer transfer = FileTransfer.of(invocation, err);
         if (!invocation.readsFile()) {
@@ -59,6 +64,18 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                     build(command, source, List.of(Target.site(invocation, file)), transfer);
             default -> transfer.run(firstRunning(invocation, file));
         };
+    }
+
+    /** The dump is written here while it is made, so it needs no space on the machine. */
+    private int dump(Invocation invocation, DumpFile file)
+            throws IOException, InterruptedException {
+        file.check();
+        List<String> command = new ArrayList<>(invocation.tokens());
+        command.set(invocation.operands().getLast(), DumpFile.STANDARD_OUTPUT);
+        command.addFirst("aplomb");
+        Ssh ssh = firstRunning(invocation, Source.describe(invocation.file()));
+        file.write(contents -> ssh.download(command, contents));
+        return 0;
     }
 
     private Ssh firstRunning(Invocation invocation, PlatformFile file)

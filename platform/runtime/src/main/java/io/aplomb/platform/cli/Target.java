@@ -5,8 +5,10 @@ import io.aplomb.base.command.CommandTable;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.model.Valkey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,18 +121,33 @@ public enum Target {
                             .toList());
         }
         Platform site = site(invocation, file);
-        if (!invocation.command().equals("app")) {
-            return site.nodes();
-        }
-        List<String> named =
-                site.applications().stream()
-                        .filter(each -> invocation.arguments().contains(each.name()))
-                        .flatMap(each -> each.on().stream())
-                        .toList();
-        List<String> first = named.isEmpty() ? site.applicationMachines() : named;
+        List<String> first = preferred(invocation, site);
         return site.nodes().stream()
                 .sorted(Comparator.comparing(name -> !first.contains(name)))
                 .toList();
+    }
+
+    /**
+     * Returns the machines that have the application, or the client program, that a command needs.
+     */
+    private static List<String> preferred(Invocation invocation, Platform site) {
+        List<String> arguments = invocation.arguments();
+        if (invocation.command().equals("db") && DataCommands.handles(arguments)) {
+            List<String> ofDatabase = site.database().map(Database::on).orElse(List.of());
+            return site.valkeys().stream()
+                    .filter(each -> arguments.contains(each.set()) || ofDatabase.isEmpty())
+                    .map(Valkey::on)
+                    .findFirst()
+                    .orElse(ofDatabase);
+        } else if (!invocation.command().equals("app")) {
+            return List.of();
+        }
+        List<String> named =
+                site.applications().stream()
+                        .filter(each -> arguments.contains(each.name()))
+                        .flatMap(each -> each.on().stream())
+                        .toList();
+        return named.isEmpty() ? site.applicationMachines() : named;
     }
 
     private static List<String> only(String machine, List<String> all) throws IOException {

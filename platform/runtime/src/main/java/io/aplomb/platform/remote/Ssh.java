@@ -1,12 +1,14 @@
 package io.aplomb.platform.remote;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.text.TerminalFilter;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.platform.apply.Terminal;
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -114,6 +116,45 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         Process process = (terminal ? builder : TerminalRelay.redirectOutput(builder)).start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(process, mark)));
         return terminal ? process.waitFor() : TerminalRelay.copyOutput(process);
+    }
+
+    /**
+     * Runs a command without input, and copies its standard output, of any size, to a stream. Its
+     * errors go to those of this process. The command gets SIGPIPE if the connection ends.
+     *
+     * @throws IOException if the connection or the command fails
+     */
+    public void download(List<String> command, OutputStream out)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder =
+                remote(script("printf '\\0'; exec \"$@\"", command), false)
+                        .redirectInput(new File("/dev/null"));
+        builder.command().add(1, "-C");
+        Process process = builder.start();
+        try (InputStream output = process.getInputStream()) {
+            Thread errors = Thread.ofPlatform().daemon().start(() -> showErrors(process));
+            // The account's profile may print text before the null character.
+            for (int count = 0; count < MAX_OUTPUT_BYTES && output.read() > 0; ) {
+                count++;
+            }
+            output.transferTo(out);
+            int status = process.waitFor();
+            boolean _ = errors.join(END_LIMIT);
+            if (status != 0) {
+                throw new IOException(
+                        "the command on %s has failed with status %d".formatted(machine, status));
+            }
+        } finally {
+            process.destroy();
+        }
+    }
+
+    private static void showErrors(Process process) {
+        try (OutputStream err = new TerminalFilter(System.err, TerminalFilter.Mode.TEXT)) {
+            process.getErrorStream().transferTo(err);
+        } catch (IOException ended) {
+            LOG.debug("the errors of ssh have ended: {}", ended.getMessage());
+        }
     }
 
     /** The program ssh passes no signal on, so a second connection sends it. */

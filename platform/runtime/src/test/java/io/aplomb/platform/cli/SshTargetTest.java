@@ -11,6 +11,7 @@ import io.aplomb.platform.remote.Ssh;
 import io.aplomb.testkit.Executables;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +125,34 @@ class SshTargetTest {
 
         assertThat(new Ssh("n1", "n1", environment()).output(command, Ssh.Input.NONE))
                 .isEqualTo("sudo[" + String.join("][", arguments) + "]");
+    }
+
+    @Test
+    void dump_arrivesUnchanged_andOnlyIfItIsComplete() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\n" + RUNNING);
+        program(
+                "ssh",
+                SSH.replace(
+                        "case $3 in",
+                        "case $3 in *' db dump '*) echo Welcome; exec sh -c \"$3\" ;;"));
+        program("id", "echo 0");
+        program("aplomb", "printf '%s\\0\\033\\r' \"$*\"; test ! -e broken");
+        Path dump = directory.resolve("project/shop.sql.gz");
+        String[] line = {"dump", dump.toString(), "--database", "shop", "--file=" + file};
+
+        assertThat(run("db", line)).as(printed()).isZero();
+        try (InputStream contents = new GZIPInputStream(Files.newInputStream(dump))) {
+            assertThat(contents).hasContent("db dump - --database shop\0\033\r");
+        }
+        assertThat(Files.getPosixFilePermissions(dump))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(run("db", line)).isOne();
+        assertThat(printed()).contains("exists; remove it");
+
+        Files.delete(dump);
+        Files.createFile(directory.resolve("broken"));
+        assertThat(run("db", line)).isOne();
+        assertThat(directory.resolve("project")).isDirectoryNotContaining("glob:**/shop*");
     }
 
     @Test

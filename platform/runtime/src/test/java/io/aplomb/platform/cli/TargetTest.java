@@ -23,6 +23,7 @@ class TargetTest {
             machines: {n1: 192.0.2.11, n2: 192.0.2.12, n3: 192.0.2.13, n4: 192.0.2.14, w: 192.0.2.15}
             witness: w
             entry: {address: 192.0.2.100}
+            database: {engine: postgresql, on: [n3, n4]}
             applications:
               web: {on: [n2, n3], command: serve}
               api: {on: [n4], command: serve, port: 8090, path: /api}
@@ -157,6 +158,8 @@ class TargetTest {
         "status, n1 n2 n3 n4",
         "app run api -- ls web, n4 n1 n2 n3",
         "app logs web, n2 n3 n1 n4",
+        "db shell --read-only, n3 n4 n1 n2",
+        "db status, n1 n2 n3 n4",
         "doctor --on w, w"
     })
     void machines_beginWithTheBest(String line, String machines) throws IOException {

@@ -1,0 +1,37 @@
+package io.aplomb.databases.client;
+
+import io.aplomb.databases.model.Engine;
+
+/**
+ * The place of a database on one server, and the credentials for it. Immutable.
+ *
+ * @param set the name of the replica set
+ * @param server the server that the set has chosen
+ */
+public record Login(String set, Server server, String database, String user, String password) {
+    /**
+     * A server of a replica set.
+     *
+     * @param epoch the epoch of the set when it was chosen
+     */
+    public record Server(String node, String address, int port, long epoch, Programs programs) {}
+
+    /**
+     * The client programs on this machine.
+     *
+     * @param directory their directory, or an empty text for the usual ones
+     * @param majorVersion the version of PostgreSQL, or an empty text
+     */
+    public record Programs(Engine engine, String directory, String majorVersion) {}
+
+    /** Returns the engine of the server. */
+    public Engine engine() {
+        return server.programs().engine();
+    }
+
+    /** Returns a text without the password. */
+    @Override
+    public String toString() {
+        return "%s@%s/%s".formatted(user, server.node(), database);
+    }
+}

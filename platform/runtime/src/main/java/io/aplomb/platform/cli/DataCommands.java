@@ -1,0 +1,130 @@
+package io.aplomb.platform.cli;
+
+import io.aplomb.base.command.Arguments;
+import io.aplomb.base.command.UsageException;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.Subcommands;
+import io.aplomb.databases.cli.DatabaseTool;
+import io.aplomb.databases.client.Client;
+import io.aplomb.databases.client.DatabaseAccess;
+import io.aplomb.databases.client.Login;
+import io.aplomb.databases.client.SqlClient;
+import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.process.TerminalRelay;
+import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.Terminal;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The subcommands of {@code aplomb db} that run a client program. Unlike the others, they run
+ * outside the daemon, because they need the user's terminal and files.
+ */
+public record DataCommands(Map<String, String> environment, PrintStream out, PrintStream err) {
+    static final String DUMP = "dump";
+
+    private static final String DATABASE = "--database";
+
+    /** Returns whether the arguments after {@code db} name one of these subcommands. */
+    public static boolean handles(List<String> line) {
+        return DatabaseTool.CLIENT_COMMANDS.contains(DatabaseTool.syntax().select(line).name());
+    }
+
+    /** Returns the arguments of a command line, if it is that of a subcommand. */
+    static Optional<Arguments> parse(Invocation invocation, String subcommand) throws IOException {
+        List<String> line = invocation.tokens().subList(1, invocation.tokens().size());
+        if (!invocation.command().equals("db")
+                || !DatabaseTool.syntax().select(line).name().equals(subcommand)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(DatabaseTool.syntax().parse(line));
+        } catch (UsageException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        }
+    }
+
+    /** Runs the command with the arguments after {@code db}, and returns its exit code. */
+    public int run(List<String> line) {
+        try {
+            Arguments command = DatabaseTool.syntax().parse(line);
+            if (command.has(Subcommands.JSON)) {
+                throw new IOException(
+                        "'aplomb db %s' prints no JSON; remove --json".formatted(command.name()));
+            }
+            Map<String, String> variables = new HashMap<>(environment);
+            command.value(StateDirectory.OPTION)
+                    .ifPresent(path -> variables.put(StateDirectory.VARIABLE, path));
+            PlatformCommands.requireDaemon(variables);
+            DaemonCluster cluster = new DaemonCluster(variables, err::println);
+            return switch (command.name()) {
+                case DUMP -> dump(cluster.databaseAccess(), command);
+                default -> shell(cluster.databaseAccess(), command, line);
+            };
+        } catch (CommandFailure failed) {
+            failed.lines().forEach(err::println);
+        } catch (IOException | UsageException failed) {
+            err.println("Error: " + failed.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return 1;
+    }
+
+    /**
+     * Returns the login that a command line names.
+     *
+     * @param others the number of operands that follow the optional name of the set
+     */
+    private static Login login(
+            DatabaseAccess access, Arguments command, int others, DatabaseAccess.Use use)
+            throws CommandFailure, IOException, InterruptedException {
+        List<String> names = command.operands().subList(0, command.operands().size() - others);
+        if (names.size() > 1) {
+            throw CommandFailure.because(
+                    "'%s' is not expected here".formatted(names.get(1)),
+                    "  the arguments of the client follow --");
+        }
+        return access.login(
+                names.isEmpty() ? "" : names.getFirst(), command.value(DATABASE, ""), use);
+    }
+
+    private int shell(DatabaseAccess access, Arguments command, List<String> line)
+            throws CommandFailure, IOException, InterruptedException {
+        List<String> arguments =
+                line.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
+        boolean readOnly = command.has("--read-only");
+        Login login =
+                login(
+                        access,
+                        command,
+                        arguments.size(),
+                        readOnly ? DatabaseAccess.Use.READ_ONLY : DatabaseAccess.Use.WRITE);
+        ProcessBuilder builder = Client.of(login).shell(readOnly, arguments).builder();
+        builder.environment().put("TERM", environment.getOrDefault("TERM", "dumb"));
+        Process client = Terminal.start(builder);
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(
+                                () -> {
+                                    client.descendants().forEach(ProcessHandle::destroy);
+                                    client.destroy();
+                                }));
+        return TerminalRelay.copyOutput(client);
+    }
+
+    private int dump(DatabaseAccess access, Arguments command)
+            throws CommandFailure, IOException, InterruptedException {
+        DumpFile file = new DumpFile(command.operands().getLast(), err);
+        file.check();
+        Login login = login(access, command, 1, DatabaseAccess.Use.READ);
+        SqlClient client = SqlClient.of(login);
+        err.printf("Dumping the database %s from %s.%n", login.database(), login.server().node());
+        file.write(client::dumpTo);
+        return 0;
+    }
+}
