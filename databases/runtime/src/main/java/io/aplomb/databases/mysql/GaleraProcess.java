@@ -283,6 +283,7 @@ final class GaleraProcess {
                         "--read-only=ON",
                         "--event-scheduler=OFF",
                         "--binlog-format=ROW",
+                        ParameterOptions.TRUST_CREATORS,
                         "--innodb-autoinc-lock-mode=2",
                         "--innodb-flush-log-at-trx-commit=1",
                         "--max-connect-errors=4294967295",

@@ -306,6 +306,7 @@ final class Instance {
                         "--skip-replica-start",
                         "--event-scheduler=OFF",
                         "--binlog-format=ROW",
+                        ParameterOptions.TRUST_CREATORS,
                         "--innodb-flush-log-at-trx-commit=1",
                         // MyISAM syncs its files before a statement is acknowledged.
                         "--flush",

@@ -254,6 +254,7 @@ public final class MysqlServer implements DatabaseServer {
     public void restoreAccess() throws IOException {
         if (instance.isMember()) {
             new ParameterOptions(instance).restoreDurability(instance.session());
+            new ParameterOptions(instance).trustCreators(instance.session());
         }
     }
 

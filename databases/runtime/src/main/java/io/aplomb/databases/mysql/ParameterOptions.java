@@ -17,6 +17,12 @@ import org.slf4j.LoggerFactory;
  */
 record ParameterOptions(Instance instance) {
     /**
+     * The option without which only an administrator can create triggers and functions on a server
+     * with a binary log. The restriction protects a log of statements, and this one has rows.
+     */
+    static final String TRUST_CREATORS = "--log-bin-trust-function-creators=ON";
+
+    /**
      * The variables that a client notices after a failover. Many others differ by design, or follow
      * from the hardware.
      */
@@ -96,6 +102,13 @@ record ParameterOptions(Instance instance) {
             if (session.holds(unsynced)) {
                 session.execute("SET GLOBAL sync_relay_log = 1");
             }
+        }
+    }
+
+    /** Sets {@link #TRUST_CREATORS} on a server that an earlier release has started. */
+    void trustCreators(Session session) throws IOException {
+        if (!session.holds("@@global.log_bin_trust_function_creators")) {
+            session.execute("SET GLOBAL log_bin_trust_function_creators = 1");
         }
     }
 

@@ -50,7 +50,6 @@ final class MariadbTableTest {
             node.server().promote(1, Quorum.NONE, Position.START);
             try (Session app = node.client();
                     Session administrator = node.administrator()) {
-                administrator.execute("SET GLOBAL log_bin_trust_function_creators = 1");
                 app.execute(
                         "USE app",
                         "CREATE TABLE posts (id INT AUTO_INCREMENT PRIMARY KEY, title TEXT, size INT AS (LENGTH(title)))",
