@@ -5,21 +5,32 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.databases.client.DatabaseAccess;
 import io.aplomb.databases.client.Login;
+import io.aplomb.databases.dump.ImportCapacity;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.node.ImportClient;
 import io.aplomb.databases.node.SetStore;
+import io.aplomb.host.control.ParallelCalls;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 
 /** The {@link DatabaseAccess} inside the daemon. Not thread-safe. */
 public record LocalDatabaseAccess(LocalDatabaseAdmin admin) implements DatabaseAccess {
+    private static final Duration ROOM_TIMEOUT = Duration.ofSeconds(2);
+
     @Override
     public Login login(String name, String database, Use use)
             throws CommandFailure, IOException, InterruptedException {
@@ -41,6 +52,95 @@ public record LocalDatabaseAccess(LocalDatabaseAdmin admin) implements DatabaseA
                                 settings.text(Option.MAJOR_VERSION)));
         String password = SecretSource.of(node::state, admin.state()).value(owned.secret());
         return new Login(set.name(), server, owned.name(), owned.user(), password);
+    }
+
+    @Override
+    public List<ImportCapacity> importCapacities(Login login)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = unchangedSet(login);
+        List<ImportCapacity> all =
+                new ArrayList<>(
+                        List.of(imports().capacity(set.primary(), set.name(), login.database())));
+        for (Member each : set.replicas()) {
+            if (!each.isAttached()) {
+                admin.progress(
+                        "Warning: %s is not attached, so its extensions and its space are not checked"
+                                .formatted(each.node()));
+                continue;
+            }
+            try {
+                all.add(imports().capacity(each.node(), set.name(), login.database()));
+            } catch (IOException failed) {
+                admin.progress(
+                        "Warning: %s is not checked: %s"
+                                .formatted(each.node(), failed.getMessage()));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public Map<String, Long> roomBytes(String name) throws CommandFailure, InterruptedException {
+        ReplicaSet set = admin.store(name).set();
+        List<Callable<Map.Entry<String, Long>>> calls = new ArrayList<>();
+        for (Member each : set.members()) {
+            if (each.isAttached() || each.node().equals(set.primary())) {
+                calls.add(() -> Map.entry(each.node(), imports().roomBytes(each.node(), name)));
+            }
+        }
+        return ParallelCalls.invokeAll(calls, ROOM_TIMEOUT).stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public Login prepareImport(Login login, Map<String, String> extensions)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = unchangedSet(login);
+        OwnedDatabase database = database(set, set.primary(), login.database());
+        return login.forImport(imports().prepare(set.primary(), set.name(), database, extensions));
+    }
+
+    @Override
+    public void replaceByImport(Login login)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = unchangedSet(login);
+        imports()
+                .replace(set.primary(), set.name(), database(set, set.primary(), login.database()));
+    }
+
+    @Override
+    public void discardImport(String name)
+            throws CommandFailure, IOException, InterruptedException {
+        imports().discard(admin.primary(admin.store(name).set()), name);
+    }
+
+    @Override
+    public String sourcePassword(String secret) throws CommandFailure, IOException {
+        ClusterNode node = admin.node();
+        Set<String> names = new TreeSet<>(node.state().secrets().keySet());
+        if (!names.contains(secret)) {
+            throw CommandFailure.noSuch(
+                    "secret", secret, names, "create it: aplomb secret set " + secret);
+        }
+        return SecretSource.of(node::state, admin.state()).value(secret);
+    }
+
+    private ImportClient imports() {
+        return new ImportClient(admin.peers().transport());
+    }
+
+    /**
+     * Returns the set of a login. After a forced failover, the primary could lack rows that were
+     * counted.
+     */
+    private ReplicaSet unchangedSet(Login login) throws CommandFailure, InterruptedException {
+        ReplicaSet set = admin.store(login.set()).set();
+        if (!admin.primary(set).equals(login.server().node())
+                || set.epoch() != login.server().epoch()) {
+            throw CommandFailure.because("the primary has changed during the import");
+        }
+        return set;
     }
 
     /** Returns the set with a name. An empty one means the only set, or the only one with SQL. */

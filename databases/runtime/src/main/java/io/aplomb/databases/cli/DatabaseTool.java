@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The command {@code aplomb db}. Thread-safe. */
 public final class DatabaseTool implements Tool {
     /** The subcommands that run a client program, and therefore not in the daemon. */
-    public static final Set<String> CLIENT_COMMANDS = Set.of("shell", "dump");
+    public static final Set<String> CLIENT_COMMANDS = Set.of("shell", "dump", "import");
 
     private static final Command SYNTAX =
             CommandTable.get("db")

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,6 +20,9 @@ final class ClientProcess implements AutoCloseable {
 
     /** Enough for a line about each table of a large database. */
     private static final int MAX_OUTPUT_BYTES = 16 << 20;
+
+    /** The time between the end of a pipe and the exit of a program that fails. */
+    private static final Duration EXIT_LIMIT = Duration.ofSeconds(2);
 
     private final String name;
     private final Process process;
@@ -96,6 +100,16 @@ final class ClientProcess implements AutoCloseable {
         if (process.waitFor() != 0) {
             throw SystemPrograms.failure(name, process.exitValue(), errors.join());
         }
+    }
+
+    /**
+     * Returns the reason for a failure on one of the program's pipes: the program's own errors if
+     * it has failed, and otherwise that failure.
+     */
+    IOException cause(IOException failure) throws InterruptedException {
+        return process.waitFor(EXIT_LIMIT) && process.exitValue() != 0
+                ? SystemPrograms.failure(name, process.exitValue(), errors.join())
+                : failure;
     }
 
     @Override

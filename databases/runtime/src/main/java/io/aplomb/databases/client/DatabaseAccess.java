@@ -1,7 +1,11 @@
 package io.aplomb.databases.client;
 
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.databases.dump.ImportCapacity;
+import io.aplomb.databases.server.ImportTarget;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
 /** The requests with which a command gets to the data of a replica set. Each method blocks. */
 public interface DatabaseAccess {
@@ -26,4 +30,25 @@ public interface DatabaseAccess {
      */
     Login login(String set, String database, Use use)
             throws CommandFailure, IOException, InterruptedException;
+
+    /** Describes the primary of a login, and then each replica that is attached and answers. */
+    List<ImportCapacity> importCapacities(Login login)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Returns {@link ImportCapacity#roomBytes} for each such server of a set, by node. */
+    Map<String, Long> roomBytes(String set)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Calls {@link ImportTarget#prepare}, and returns the login for the staging database. */
+    Login prepareImport(Login login, Map<String, String> extensions)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /** Calls {@link ImportTarget#replace}, unless the set has had an election since the login. */
+    void replaceByImport(Login login) throws CommandFailure, IOException, InterruptedException;
+
+    /** Calls {@link ImportTarget#discard} on the present primary. */
+    void discardImport(String set) throws CommandFailure, IOException, InterruptedException;
+
+    /** Returns the value of a secret, as the password for the source of an import. */
+    String sourcePassword(String secret) throws CommandFailure, IOException, InterruptedException;
 }

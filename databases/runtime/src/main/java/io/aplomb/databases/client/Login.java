@@ -1,6 +1,7 @@
 package io.aplomb.databases.client;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.server.ImportTarget;
 
 /**
  * The place of a database on one server, and the credentials for it. Immutable.
@@ -27,6 +28,11 @@ public record Login(String set, Server server, String database, String user, Str
     /** Returns the engine of the server. */
     public Engine engine() {
         return server.programs().engine();
+    }
+
+    /** Returns the login for the staging database on the same server. */
+    public Login forImport(ImportTarget.Loader loader) {
+        return new Login(set, server, ImportTarget.STAGING, loader.user(), loader.password());
     }
 
     /** Returns a text without the password. */

@@ -1,9 +1,12 @@
 package io.aplomb.databases.client;
 
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** The programs mariadb and mariadb-dump, or mysql and mysqldump. */
 record MysqlClient(Login login) implements SqlClient {
@@ -23,6 +26,81 @@ record MysqlClient(Login login) implements SqlClient {
     @Override
     public ClientCommand dump() throws IOException {
         return dump(connection(), login.database(), login.password());
+    }
+
+    @Override
+    public ClientCommand dump(ImportSource.Server source, boolean withRows) throws IOException {
+        List<String> options = connection(source.url());
+        if (!withRows) {
+            options.add("--no-data");
+        }
+        return dump(options, source.url().getPath().substring(1), source.password());
+    }
+
+    @Override
+    public long examine(ImportSource.Server source) throws IOException, InterruptedException {
+        List<String> options = connection(source.url());
+        options.addAll(
+                List.of(
+                        "--connect-timeout=15",
+                        "--skip-column-names",
+                        "--database=" + source.url().getPath().substring(1)));
+        String query =
+                "SELECT COALESCE(SUM(data_length + index_length), 0) FROM information_schema.tables WHERE table_schema = DATABASE();";
+        return Long.parseLong(
+                String.join(
+                        "",
+                        ClientProcess.lines(command(client(), options, source.password()), query)));
+    }
+
+    /** In the binary mode, the client takes no line of its input for one of its own commands. */
+    @Override
+    public ClientCommand load() throws IOException {
+        List<String> options = connection();
+        options.addAll(
+                List.of(
+                        "--binary-mode",
+                        "--local-infile=0",
+                        "--skip-reconnect",
+                        "--skip-column-names",
+                        LARGE_PACKETS,
+                        "--database=" + login.database()));
+        if (isMariadb()) {
+            options.add("--skip-print-query-on-error");
+        }
+        return command(client(), options, login.password());
+    }
+
+    /** InnoDB updates its statistics by itself. */
+    @Override
+    public String countRows(List<String> tables) {
+        return tables.stream()
+                .map("SELECT COUNT(*) FROM %s;\n"::formatted)
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Returns the options for another server. Without {@code ssl-ca}, TLS is used if it is offered.
+     */
+    private List<String> connection(URI url) throws IOException {
+        int port = url.getPort() < 0 ? login.engine().defaultPort() : url.getPort();
+        List<String> options =
+                address(url.getHost().replaceAll("[\\[\\]]", ""), port, url.getUserInfo());
+        String query = Objects.requireNonNullElse(url.getQuery(), "");
+        if (query.matches("ssl-ca=/[^&]+")) {
+            options.addAll(
+                    List.of(
+                            "--" + query,
+                            isMariadb()
+                                    ? "--ssl-verify-server-cert"
+                                    : "--ssl-mode=VERIFY_IDENTITY"));
+        } else if (!query.isEmpty()) {
+            throw new IOException(
+                    "the only parameter of such a URL is ssl-ca=/PATH; remove the others");
+        } else if (isMariadb()) {
+            options.addAll(List.of("--ssl", "--skip-ssl-verify-server-cert"));
+        }
+        return options;
     }
 
     private ClientCommand dump(List<String> connection, String database, String password)

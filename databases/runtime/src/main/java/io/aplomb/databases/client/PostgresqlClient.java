@@ -1,11 +1,14 @@
 package io.aplomb.databases.client;
 
+import io.aplomb.databases.dump.ServerVersion;
 import io.aplomb.databases.postgresql.ProgramDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The programs psql and pg_dump. */
@@ -15,6 +18,36 @@ record PostgresqlClient(Login login) implements SqlClient {
     /** The options of a dump that any user can load. */
     private static final List<String> PORTABLE =
             List.of("--no-owner", "--no-acl", "--no-tablespaces");
+
+    private static final List<String> BATCH =
+            List.of(
+                    "--no-psqlrc",
+                    "--no-password",
+                    "--quiet",
+                    "--no-align",
+                    "--tuples-only",
+                    "--set=ON_ERROR_STOP=1",
+                    "--file=-");
+
+    /** Lets the owner see all rows, until the transaction is rolled back. */
+    private static final String BEGIN_COUNT =
+            """
+            SET client_min_messages = error; SET statement_timeout = 0; SET default_transaction_read_only = off;
+            ANALYZE;
+            BEGIN;
+            SELECT format('ALTER TABLE %s NO FORCE ROW LEVEL SECURITY', oid::regclass) FROM pg_class WHERE relforcerowsecurity \\gexec
+            """;
+
+    /**
+     * A dump has the rows of a partitioned table's partitions, but not those of another table's
+     * children.
+     */
+    private static final String COUNT =
+            """
+            SELECT CASE WHEN EXISTS (SELECT FROM pg_extension WHERE c.oid = ANY (extconfig)) THEN %3$s
+                        WHEN relkind = 'p' THEN (SELECT count(*) FROM %1$s) ELSE (SELECT count(*) FROM ONLY %1$s) END
+            FROM pg_class c WHERE oid = '%2$s'::regclass;
+            """;
 
     @Override
     public ClientCommand shell(boolean readOnly, List<String> arguments) throws IOException {
@@ -29,6 +62,75 @@ record PostgresqlClient(Login login) implements SqlClient {
     @Override
     public ClientCommand dump() throws IOException {
         return command(program("pg_dump"), PORTABLE, connection());
+    }
+
+    @Override
+    public ClientCommand dump(ImportSource.Server source, boolean withRows) throws IOException {
+        List<String> options = new ArrayList<>(PORTABLE);
+        options.addAll(List.of("--no-password", "--encoding=UTF8"));
+        if (!withRows) {
+            options.add("--schema-only");
+        }
+        return command(newest("pg_dump"), options, source);
+    }
+
+    @Override
+    public long examine(ImportSource.Server source) throws IOException, InterruptedException {
+        List<String> lines =
+                ClientProcess.lines(
+                        command(newest("psql"), BATCH, source),
+                        "SHOW server_version; SELECT pg_database_size(current_database());");
+        ServerVersion server = version(lines);
+        ServerVersion program =
+                version(
+                        ClientProcess.lines(
+                                command(newest("pg_dump"), List.of("--version"), Map.of()), ""));
+        if (!program.includes(server)) {
+            throw new IOException(
+                    "the source is %s, and this machine has pg_dump of %s\n  install %s-%d, or import a dump in SQL that was made elsewhere"
+                            .formatted(server, program, PACKAGE, server.major()));
+        }
+        return Long.parseLong(lines.getLast());
+    }
+
+    private static ServerVersion version(List<String> lines) throws IOException {
+        return ServerVersion.ofPostgresql(String.join(" ", lines))
+                .orElseThrow(() -> new IOException("cannot determine the version of PostgreSQL"));
+    }
+
+    /** Returns the command that converts an archive of pg_dump to SQL, without a connection. */
+    ClientCommand unpack() throws IOException {
+        List<String> options = new ArrayList<>(PORTABLE);
+        options.add("--file=-");
+        return command(newest("pg_restore"), options, Map.of());
+    }
+
+    @Override
+    public ClientCommand load() throws IOException {
+        Map<String, String> variables = connection();
+        variables.put("PGOPTIONS", "-c client_min_messages=error");
+        List<String> options = new ArrayList<>(BATCH);
+        options.add("--set=VERBOSITY=terse");
+        return command(program("psql"), options, variables);
+    }
+
+    @Override
+    public String countRows(List<String> tables) {
+        return tables.stream()
+                .map(table -> COUNT.formatted(table, table.replace("'", "''"), NOT_COUNTED))
+                .collect(Collectors.joining("", BEGIN_COUNT, "ROLLBACK;\n"));
+    }
+
+    private ClientCommand command(
+            String program, List<String> arguments, ImportSource.Server source) throws IOException {
+        List<String> all = new ArrayList<>(arguments);
+        all.add("--dbname=" + source.url());
+        return command(program, all, Map.of("PGPASSWORD", source.password()));
+    }
+
+    /** Returns the newest version of a program, which can read all older servers and archives. */
+    private String newest(String name) throws IOException {
+        return ProgramSearch.find(login, List.of(name), ProgramDirectories.all(), PACKAGE);
     }
 
     private Map<String, String> connection() {

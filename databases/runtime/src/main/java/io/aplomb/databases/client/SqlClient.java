@@ -2,9 +2,13 @@ package io.aplomb.databases.client;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.List;
 
 /** The client programs of an engine that has SQL. Immutable. */
 public sealed interface SqlClient extends Client permits PostgresqlClient, MysqlClient {
+    /** The result of {@link #countRows} for a table that also has rows of an extension. */
+    String NOT_COUNTED = "-1";
+
     /**
      * Returns the programs for a login.
      *
@@ -29,4 +33,27 @@ public sealed interface SqlClient extends Client permits PostgresqlClient, Mysql
             program.requireSuccess();
         }
     }
+
+    /**
+     * Returns the command that prints a database of another server.
+     *
+     * @param withRows false for only the schema
+     */
+    ClientCommand dump(ImportSource.Server source, boolean withRows) throws IOException;
+
+    /** Fails unless a database of another server can be dumped, and returns its size in bytes. */
+    long examine(ImportSource.Server source) throws IOException, InterruptedException;
+
+    /**
+     * Returns the command that runs its input until the first error, and prints each row as a line.
+     */
+    ClientCommand load() throws IOException;
+
+    /**
+     * Returns the SQL that prints the number of rows of each table, and updates the statistics from
+     * which the server plans queries.
+     *
+     * @param tables their names in SQL
+     */
+    String countRows(List<String> tables);
 }

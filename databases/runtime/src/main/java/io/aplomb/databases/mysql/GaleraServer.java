@@ -15,6 +15,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.ImportTarget;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.host.time.Poll;
@@ -382,6 +383,11 @@ public final class GaleraServer implements DatabaseServer {
         }
         barrier.begin();
         return barrier.await(limit);
+    }
+
+    @Override
+    public ImportTarget importTarget() {
+        return ordinary.importTarget();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.ImportTarget;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     /** The daemon's account could write to a replica, which would then have diverged. */
-    private static void requireWritable(Session session) throws IOException {
+    static void requireWritable(Session session) throws IOException {
         if (!Primary.isWritable(session)) {
             throw new IOException("the server is read-only");
         }
@@ -336,6 +337,11 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
         return primary.awaitReplication(limit);
+    }
+
+    @Override
+    public ImportTarget importTarget() {
+        return new MysqlImport(instance);
     }
 
     @Override

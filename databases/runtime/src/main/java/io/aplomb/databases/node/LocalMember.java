@@ -21,6 +21,7 @@ import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.GaleraGroup;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.ImportTarget;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.verify.ContentSessions;
@@ -241,6 +242,10 @@ final class LocalMember {
         } catch (IOException refused) {
             return false;
         }
+    }
+
+    ImportTarget importTarget() throws IOException {
+        return server.importTarget();
     }
 
     HandOverCheck handOverCheck() {

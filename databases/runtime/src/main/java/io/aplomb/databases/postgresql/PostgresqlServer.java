@@ -17,6 +17,7 @@ import io.aplomb.databases.server.DiskSpace;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Health;
+import io.aplomb.databases.server.ImportTarget;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
@@ -412,6 +413,11 @@ public final class PostgresqlServer implements DatabaseServer {
     public boolean awaitReplication(Duration limit) throws IOException, InterruptedException {
         return (environment.set().voters().synchronous() || primary.awaitQuorumInEffect(limit))
                 && Primary.awaitReplication(instance.session(), limit);
+    }
+
+    @Override
+    public ImportTarget importTarget() {
+        return new PostgresqlImport(environment, instance);
     }
 
     @Override

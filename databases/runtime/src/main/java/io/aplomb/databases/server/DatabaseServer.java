@@ -156,6 +156,11 @@ public interface DatabaseServer extends AutoCloseable {
     /** Returns the server's data for one verification, without connecting. Thread-safe. */
     Contents contents();
 
+    /** Returns the means to import a dump, or fails if the engine has no SQL. Thread-safe. */
+    default ImportTarget importTarget() throws IOException {
+        throw new IOException("this engine imports no dumps");
+    }
+
     /** Returns the means to examine the primary before a switchover. Thread-safe. */
     HandOverCheck handOverCheck();
 

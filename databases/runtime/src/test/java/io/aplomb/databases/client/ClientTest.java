@@ -53,7 +53,11 @@ final class ClientTest {
                         .hasMessageMatching("(?is).*read.only transaction.*");
             }
 
-            assertThat(sql(login, false, "\\! id -u && id -G && grep NoNewPrivs /proc/self/status\n"))
+            assertThat(
+                            sql(
+                                    login,
+                                    false,
+                                    "\\! id -u && id -G && grep NoNewPrivs /proc/self/status\n"))
                     .satisfiesExactly(
                             user -> assertThat(Integer.parseInt(user)).isBetween(60_750, 60_999),
                             groups ->

@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.client.Login;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
@@ -10,16 +11,19 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
+import io.aplomb.databases.mysql.GaleraServer;
 import io.aplomb.databases.mysql.MysqlServer;
 import io.aplomb.databases.postgresql.LoopbackNode;
 import io.aplomb.databases.postgresql.PostgresqlServer;
 import io.aplomb.databases.valkey.ValkeyServer;
+import io.aplomb.host.security.Pem;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -34,6 +38,7 @@ public final class LoopbackSet implements AutoCloseable {
     private final Path directory;
     private final List<DatabaseServer> servers = new ArrayList<>();
     private volatile ReplicaSet set;
+    private final String groupKey;
 
     /** Describes the set, with its data in a directory. */
     public LoopbackSet(Engine engine, Path directory, Map<String, String> parameters)
@@ -66,6 +71,16 @@ public final class LoopbackSet implements AutoCloseable {
                                                 Member.Request.NONE))
                         .toList();
         set = ReplicaSet.create(settings, "n1", members);
+        groupKey = engine.isGroup() ? newGroupKey() : "";
+    }
+
+    private static String newGroupKey() throws IOException {
+        try {
+            HostIdentity group = HostIdentity.create("aplomb-galera");
+            return Pem.of(group.key()) + Pem.of(group.certificate());
+        } catch (GeneralSecurityException failed) {
+            throw new IOException(failed);
+        }
     }
 
     private DatabaseServer open(String name) throws IOException, InterruptedException {
@@ -76,11 +91,19 @@ public final class LoopbackSet implements AutoCloseable {
                     public ReplicaSet set() {
                         return engine.isPostgresql() ? super.set() : set;
                     }
+
+                    @Override
+                    public String secret(String secret) {
+                        return engine.isGroup() && secret.equals(settings().replicationSecret())
+                                ? groupKey
+                                : super.secret(secret);
+                    }
                 };
         servers.add(
                 switch (engine.protocol()) {
                     case POSTGRESQL -> PostgresqlServer.open(node);
-                    case MYSQL -> MysqlServer.open(node);
+                    case MYSQL ->
+                            engine.isGroup() ? GaleraServer.open(node) : MysqlServer.open(node);
                     case RESP -> ValkeyServer.open(node);
                 });
         return servers.getLast();

@@ -7,11 +7,14 @@ import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.client.Client;
 import io.aplomb.databases.client.DatabaseAccess;
+import io.aplomb.databases.client.DatabaseImport;
+import io.aplomb.databases.client.ImportSource;
 import io.aplomb.databases.client.Login;
 import io.aplomb.databases.client.SqlClient;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -26,8 +29,10 @@ import java.util.Optional;
  */
 public record DataCommands(Map<String, String> environment, PrintStream out, PrintStream err) {
     static final String DUMP = "dump";
+    static final String IMPORT = "import";
 
     private static final String DATABASE = "--database";
+    private static final String PASSWORD_SECRET = "--password-secret";
 
     /** Returns whether the arguments after {@code db} name one of these subcommands. */
     public static boolean handles(List<String> line) {
@@ -63,6 +68,7 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
             DaemonCluster cluster = new DaemonCluster(variables, err::println);
             return switch (command.name()) {
                 case DUMP -> dump(cluster.databaseAccess(), command);
+                case IMPORT -> importData(cluster, command);
                 default -> shell(cluster.databaseAccess(), command, line);
             };
         } catch (CommandFailure failed) {
@@ -126,5 +132,42 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
         err.printf("Dumping the database %s from %s.%n", login.database(), login.server().node());
         file.write(client::dumpTo);
         return 0;
+    }
+
+    private int importData(DaemonCluster cluster, Arguments command)
+            throws CommandFailure, IOException, InterruptedException {
+        ImportSource source = ImportSource.of(command.operands().getLast());
+        DatabaseAccess access = cluster.databaseAccess();
+        Login login = login(access, command, 1, DatabaseAccess.Use.WRITE);
+        DatabaseImport run = new DatabaseImport(access, login, out::println);
+        if (source instanceof ImportSource.Server server) {
+            source = new ImportSource.Server(server.url(), password(access, command, server));
+        } else if (command.has(PASSWORD_SECRET)) {
+            throw new IOException("a file needs no password; remove " + PASSWORD_SECRET);
+        }
+        try (RunLock _ = cluster.lock("db import")) {
+            Runtime.getRuntime().addShutdownHook(new Thread(run::cleanUp));
+            run.run(
+                    source,
+                    (name, text) ->
+                            PlatformCommands.isConfirmed(
+                                    command.list(Arguments.CONFIRM), name, text));
+        }
+        return 0;
+    }
+
+    private static String password(
+            DatabaseAccess access, Arguments command, ImportSource.Server server)
+            throws CommandFailure, IOException, InterruptedException {
+        Optional<String> secret = command.value(PASSWORD_SECRET);
+        if (secret.isPresent()) {
+            return access.sourcePassword(secret.get());
+        }
+        return Terminal.ask("Password for %s: ".formatted(server), true)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "there is no terminal at which to ask for the password\n"
+                                                + "  store it: aplomb secret set source\n  then add: --password-secret source"));
     }
 }

@@ -1,6 +1,9 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.daemon.report.ReportCommand;
+import io.aplomb.databases.client.ImportSource;
+import io.aplomb.databases.client.TransferMeter;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Source;
@@ -33,6 +36,21 @@ record FileTransfer(
 
     /** The account's profile may print text before the contents. */
     private static final String FETCH = "echo; echo; [ ! -e \"$1\" ] || base64 -w 0 \"$1\"";
+
+    /**
+     * Stores the input in a file if some KiB are free, and leaves nothing of it after a failure.
+     */
+    private static final String RECEIVE =
+            "[ \"$(df -k --output=avail /var/tmp | tail -n 1)\" -ge \"$1\" ] || { echo \"/var/tmp needs $(($1 / 1024)) MiB of free space\" >&2; exit 1; };"
+                    + " cat >\"$2\" || { rm -f \"$2\"; exit 1; }";
+
+    /**
+     * The size from which a file is sent only if it leaves a reserve, since a database may share
+     * the disk.
+     */
+    private static final long LARGE_BYTES = 16 << 20;
+
+    private static final long RESERVE_BYTES = 1L << 30;
 
     private static final String BUNDLE = "/bundle";
 
@@ -71,6 +89,14 @@ record FileTransfer(
             }
             case "rebuild" -> files.addAll(option(line, PlatformSpec.KEY, Use.READ));
             case "app" -> files.addAll(option(line, AppSpec.PAGE, Use.READ));
+            case "db" -> {
+                Optional<Arguments> command = DataCommands.parse(line, DataCommands.IMPORT);
+                if (command.isPresent()
+                        && ImportSource.of(command.get().operands().getLast())
+                                instanceof ImportSource.DumpPath) {
+                    files.addAll(operand(line, line.operands().size() - 1, Use.READ));
+                }
+            }
             case "backup" -> {
                 files.addAll(option(line, "--known-hosts", Use.READ));
                 if (line.arguments().indexOf("import-key") == 0) {
@@ -197,17 +223,24 @@ record FileTransfer(
         for (LocalFile each : files) {
             tokens.set(each.index(), each.prefix() + each.copyIn(directory));
             if (each.use() == Use.READ) {
-                try (InputStream contents = Files.newInputStream(each.path())) {
-                    send(ssh, each.copyIn(directory), contents::transferTo);
-                }
+                send(ssh, each.path(), each.copyIn(directory));
             }
         }
         return tokens;
     }
 
-    private static void send(Ssh ssh, String copy, Ssh.Input contents)
-            throws IOException, InterruptedException {
-        ssh.output(Ssh.script("cat >\"$1\"", List.of(copy)), contents);
+    private void send(Ssh ssh, Path file, String copy) throws IOException, InterruptedException {
+        long sizeBytes = Files.size(file);
+        String neededKib =
+                Long.toString(sizeBytes < LARGE_BYTES ? 0 : (sizeBytes + RESERVE_BYTES) >> 10);
+        try (InputStream contents = Files.newInputStream(file);
+                TransferMeter meter =
+                        new TransferMeter(
+                                sizeBytes, text -> err.printf("  Sending %s: %s%n", file, text))) {
+            ssh.output(
+                    Ssh.script(RECEIVE, List.of(neededKib, copy)),
+                    out -> contents.transferTo(meter.counting(out)));
+        }
     }
 
     /** A command that could not begin has written nothing. */

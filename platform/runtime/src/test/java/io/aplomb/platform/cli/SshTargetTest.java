@@ -156,6 +156,22 @@ class SshTargetTest {
     }
 
     @Test
+    void import_sendsAFile_butNoPassword() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\n" + RUNNING);
+        Path dump = Files.writeString(directory.resolve("shop.sql"), "SELECT 1;");
+
+        assertThat(run("db", "import", "postgres://u:pw@old/shop", "--file=" + file)).isOne();
+        assertThat(run("db", "import", "--confirm", "shop", dump.toString(), "--file=" + file))
+                .as(printed())
+                .isZero();
+
+        assertThat(directory.resolve("copy-4-shop.sql")).hasContent("SELECT 1;");
+        assertThat(directory.resolve("calls"))
+                .hasContent("n1 aplomb db import --confirm shop " + COPIES + "/4-shop.sql");
+        assertThat(directory.resolve("removed")).exists();
+    }
+
+    @Test
     void console_listensOnTheForwardedPort() throws IOException {
         Files.writeString(directory.resolve("n1"), "name n1\n" + RUNNING + MEMBER);
         program("ssh", "echo \"$*\" >\"$0.line\"\n" + SSH);
