@@ -2,6 +2,7 @@ package io.aplomb.console.api;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
@@ -45,6 +46,23 @@ final class NameValidator {
                         cluster ->
                                 cluster.resources().stream()
                                         .flatMap(part -> Stream.of(part.id(), part.group()))));
+    }
+
+    /** Checks that a replica set has a server on a node. */
+    void member(String database, String node) throws HttpStatusException {
+        check(
+                "database",
+                database,
+                ofCluster(cluster -> cluster.databases().stream().map(DatabaseStatus::name)));
+        check(
+                "node",
+                node,
+                ofCluster(
+                        cluster ->
+                                cluster.databases().stream()
+                                        .filter(each -> each.name().equals(database))
+                                        .flatMap(each -> each.members().stream())
+                                        .map(DatabaseStatus.DatabaseMember::node)));
     }
 
     void virtualIp(String name) throws HttpStatusException {

@@ -3,6 +3,7 @@ package io.aplomb.console.api;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.ApiOperation.Kind;
 import io.aplomb.console.api.ApiOperation.Query;
@@ -90,6 +91,12 @@ final class PlatformOperations {
                 List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
                 Lines.class,
                 this::log);
+        table.get(
+                "/databases/{database}/workload/{node}",
+                Role.OPERATOR,
+                "Returns a server's slowest and most frequent statements, and its waits for locks.",
+                DatabaseWorkload.class,
+                this::workload);
         addApplications(table);
     }
 
@@ -107,6 +114,13 @@ final class PlatformOperations {
                 List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
                 Lines.class,
                 this::applicationLog);
+    }
+
+    private Reply workload(ApiCall call) throws IOException, HttpStatusException {
+        String database = call.name("database");
+        String node = call.name("node");
+        new NameValidator(services.live().snapshot()).member(database, node);
+        return JsonResponses.reply(services.platform().workload(database, node));
     }
 
     private Reply applicationLog(ApiCall call) throws IOException, HttpStatusException {

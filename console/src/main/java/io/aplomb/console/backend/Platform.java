@@ -3,6 +3,7 @@ package io.aplomb.console.backend;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.PlatformSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,6 +75,9 @@ public interface Platform {
 
     /** Returns the latest lines of an application's output on all machines, oldest first. */
     List<String> applicationLog(String application, int lines) throws IOException;
+
+    /** Returns the statements and the waits for locks of a node's server in a replica set. */
+    DatabaseWorkload workload(String database, String node) throws IOException;
 
     /**
      * Identifies a configuration on a machine.

@@ -5,6 +5,7 @@ import {databaseActions} from './actions.js';
 import {count, number} from './format.js';
 import {tag} from './parts.js';
 import {known, t} from './messages.js';
+import {workloadButton} from './workload.js';
 
 const STATES = {serving: 'up', streaming: 'up', offline: 'down', stopped: 'down', electing: 'down'};
 
@@ -26,7 +27,7 @@ export function databases(all) {
       <th scope="col" class="n">${t('database.connections')}</th><th scope="col" class="n">${t('database.active')}</th>
       <th scope="col" class="n">${database.engine === 'postgresql' ? t('database.transactions') : t('database.statements')}</th></tr></thead>
       <tbody>${database.members.map(member => row(database, member))}</tbody></table></div>
-    <p>${databaseActions(database)}</p></section>`);
+    <p>${databaseActions(database)} ${workloadButton(database)}</p></section>`);
 }
 
 function row(database, member) {

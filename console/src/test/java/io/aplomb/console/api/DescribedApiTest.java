@@ -43,6 +43,7 @@ class DescribedApiTest {
                     Map.entry("id", "web"),
                     Map.entry("backend", "shop"),
                     Map.entry("application", "shop"),
+                    Map.entry("database", "database"),
                     Map.entry("server", "shop-03"),
                     Map.entry("group", "shop"),
                     Map.entry("service", "http"),

@@ -5,6 +5,10 @@ import io.aplomb.api.platform.Action.MonitorVerb;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.DatabaseWorkload;
+import io.aplomb.api.platform.DatabaseWorkload.ClientSession;
+import io.aplomb.api.platform.DatabaseWorkload.LockWait;
+import io.aplomb.api.platform.DatabaseWorkload.StatementStatistics;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
@@ -79,6 +83,22 @@ public final class FakePlatform implements Platform {
     @Override
     public List<String> applicationLog(String application, int lines) {
         return List.of("balancer-1 server-8080: <b>started</b>");
+    }
+
+    @Override
+    public DatabaseWorkload workload(String database, String node) {
+        StatementStatistics report =
+                new StatementStatistics("shop", 4, 6_000, "SELECT * FROM orders WHERE total <$1");
+        StatementStatistics lookup =
+                new StatementStatistics("shop", 9_000, 900, "SELECT name FROM users WHERE id = $1");
+        LockWait wait =
+                new LockWait(
+                        "shop",
+                        7_000,
+                        new ClientSession(12, "shop", false, "ALTER TABLE users ADD age int"),
+                        List.of(new ClientSession(9, "shop", true, "<b>UPDATE</b> users")));
+        return new DatabaseWorkload(
+                node, List.of(report, lookup), List.of(lookup, report), List.of(wait), "");
     }
 
     /** Returns the number of snapshots requested. */

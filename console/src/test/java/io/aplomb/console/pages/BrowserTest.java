@@ -231,6 +231,16 @@ class BrowserTest {
     }
 
     @Test
+    void database_showsItsStatementsAndWhoBlocksWhom() {
+        logIn(Role.OPERATOR);
+        browser.pressIn("section.database", "Statements and locks");
+        browser.until("the waits", () -> browser.text("dialog").contains("Idle session 9 of shop"));
+        assertThat(browser.text("dialog"))
+                .contains("<b>UPDATE</b> users", "FROM orders", "1.5", "9,000");
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
     void viewer_seesEverythingButNoActions() {
         logIn(Role.VIEWER);
         assertThat(browser.texts("nav a")).contains("Statistics").doesNotContain("Logs", "Access");

@@ -6,12 +6,14 @@ import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.daemon.config.ConfigDocuments;
 import io.aplomb.daemon.config.ConfigRpc;
 import io.aplomb.daemon.config.MachineDocuments;
+import io.aplomb.databases.node.MemberClient;
 import io.aplomb.doctor.RemoteMachines;
 import io.aplomb.host.control.ControlSocketDirectory;
 import io.aplomb.host.control.LocalStatusCache;
@@ -384,6 +386,11 @@ public final class AplombPlatform implements Platform {
                         ApplicationQueries.node(snapshot()).orElse(self),
                         ApplicationQueries.LOG,
                         new ApplicationQueries.LogRequest(application, lines)));
+    }
+
+    @Override
+    public DatabaseWorkload workload(String database, String node) throws IOException {
+        return new MemberClient(nodeClient).workload(node, database);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.aplomb.databases.admin;
 
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.secret.SecretSource;
@@ -124,6 +125,25 @@ public record LocalDatabaseAccess(LocalDatabaseAdmin admin) implements DatabaseA
                     "secret", secret, names, "create it: aplomb secret set " + secret);
         }
         return SecretSource.of(node::state, admin.state()).value(secret);
+    }
+
+    /**
+     * Returns the workload of a server.
+     *
+     * @param name as for {@link #login}
+     * @param node an empty text for the primary, or for a replica if this site has none
+     */
+    public DatabaseWorkload workload(String name, String node)
+            throws CommandFailure, IOException, InterruptedException {
+        ReplicaSet set = set(name);
+        if (!node.isEmpty() && set.find(node).isEmpty()) {
+            throw CommandFailure.noSuch(
+                    "member", node, set.members().stream().map(Member::node).toList(), "");
+        }
+        return admin.peers()
+                .workload(
+                        node.isEmpty() ? server(set, Use.READ, admin.node().self()) : node,
+                        set.name());
     }
 
     private ImportClient imports() {

@@ -40,6 +40,7 @@ public final class DatabaseTool implements Tool {
                     .add("explain", StatusCommands::explain)
                     .add("history", StatusCommands::history)
                     .add("verify", StatusCommands::verify)
+                    .add("top", StatusCommands::top)
                     .add("switchover", RoleCommands::switchover)
                     .add("failover", RoleCommands::failover)
                     .add("add-database", SetupCommands::addDatabase)

@@ -1,9 +1,11 @@
 package io.aplomb.databases.cli;
 
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.base.TextTable;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.databases.admin.AccessWarnings;
+import io.aplomb.databases.admin.LocalDatabaseAccess;
 import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.failover.Explanation;
 import io.aplomb.databases.model.HistoryEntry;
@@ -18,7 +20,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The subcommands that change no data: status, history, explain and verify. */
+/** The subcommands that change no data: status, top, history, explain and verify. */
 final class StatusCommands {
 
     private StatusCommands() {}
@@ -51,6 +53,12 @@ final class StatusCommands {
         List<String> lines = new ArrayList<>(AccessWarnings.of(store.set(), secrets, call.peers()));
         lines.addAll(SetStatus.warnings(store.set(), call.peers()));
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    static int top(DatabaseCall call) throws CommandFailure, IOException, InterruptedException {
+        DatabaseWorkload workload =
+                new LocalDatabaseAccess(call.admin()).workload(call.operand(0), call.operand(1));
+        return call.print(workload, WorkloadText.of(workload));
     }
 
     static int history(DatabaseCall call) throws CommandFailure, InterruptedException {

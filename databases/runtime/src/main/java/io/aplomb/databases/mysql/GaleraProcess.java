@@ -284,6 +284,7 @@ final class GaleraProcess {
                         "--event-scheduler=OFF",
                         "--binlog-format=ROW",
                         ParameterOptions.TRUST_CREATORS,
+                        ParameterOptions.SHOW_TABLE_LOCKS,
                         "--innodb-autoinc-lock-mode=2",
                         "--innodb-flush-log-at-trx-commit=1",
                         "--max-connect-errors=4294967295",

@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
@@ -388,6 +389,11 @@ public final class GaleraServer implements DatabaseServer {
     @Override
     public ImportTarget importTarget() {
         return ordinary.importTarget();
+    }
+
+    @Override
+    public DatabaseWorkload workload() throws IOException {
+        return ordinary.workload();
     }
 
     @Override

@@ -307,6 +307,7 @@ final class Instance {
                         "--event-scheduler=OFF",
                         "--binlog-format=ROW",
                         ParameterOptions.TRUST_CREATORS,
+                        ParameterOptions.SHOW_TABLE_LOCKS,
                         "--innodb-flush-log-at-trx-commit=1",
                         // MyISAM syncs its files before a statement is acknowledged.
                         "--flush",

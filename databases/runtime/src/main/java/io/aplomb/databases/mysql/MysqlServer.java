@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
@@ -342,6 +343,11 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public ImportTarget importTarget() {
         return new MysqlImport(instance);
+    }
+
+    @Override
+    public DatabaseWorkload workload() throws IOException {
+        return new MysqlWorkload(instance).read();
     }
 
     @Override

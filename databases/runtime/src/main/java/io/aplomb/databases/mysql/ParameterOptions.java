@@ -22,6 +22,10 @@ record ParameterOptions(Instance instance) {
      */
     static final String TRUST_CREATORS = "--log-bin-trust-function-creators=ON";
 
+    /** The option with which MariaDB's performance schema, if it is on, shows who locks a table. */
+    static final String SHOW_TABLE_LOCKS =
+            "--loose-performance-schema-instrument=wait/lock/metadata/sql/mdl=ON";
+
     /**
      * The variables that a client notices after a failover. Many others differ by design, or follow
      * from the hardware.

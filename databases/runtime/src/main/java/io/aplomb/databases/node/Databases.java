@@ -299,6 +299,7 @@ public final class Databases implements AutoCloseable {
     }
 
     private void addAccessHandlers(Operations operations) {
+        operations.on(MemberClient.WORKLOAD, set -> member(set).workload());
         ImportClient.addHandlers(operations, set -> member(set).importTarget());
         operations.on(
                 MemberClient.ADMITS, request -> member(request.set()).admits(request.database()));

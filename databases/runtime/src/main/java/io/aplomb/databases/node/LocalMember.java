@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.api.platform.WritePermission;
 import io.aplomb.base.RefusedException;
@@ -246,6 +247,10 @@ final class LocalMember {
 
     ImportTarget importTarget() throws IOException {
         return server.importTarget();
+    }
+
+    DatabaseWorkload workload() throws IOException {
+        return server.workload();
     }
 
     HandOverCheck handOverCheck() {

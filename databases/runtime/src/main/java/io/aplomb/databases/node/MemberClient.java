@@ -1,6 +1,7 @@
 package io.aplomb.databases.node;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabaseLoad;
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.base.Bytes;
 import io.aplomb.databases.model.OtherVersion;
@@ -47,6 +48,8 @@ public record MemberClient(Transport transport, Transport pooled) {
             new Operation<>("databases.status", String.class, ServerStatus.class);
     static final Operation<String, Load> LOAD =
             new Operation<>("databases.load", String.class, Load.class);
+    static final Operation<String, DatabaseWorkload> WORKLOAD =
+            new Operation<>("databases.workload", String.class, DatabaseWorkload.class);
     static final Operation<AccessRequest, Access> CHECK_ACCESS =
             new Operation<>("databases.check-access", AccessRequest.class, Access.class);
     static final Operation<Bytes, Inspection> INSPECT =
@@ -175,6 +178,11 @@ public record MemberClient(Transport transport, Transport pooled) {
     public Optional<MeasuredFault> checkAccess(String primary, String set, String database)
             throws IOException {
         return transport.call(primary, CHECK_ACCESS, new AccessRequest(set, database)).fault();
+    }
+
+    /** Returns the statements and the waits for locks of a node's server. */
+    public DatabaseWorkload workload(String node, String set) throws IOException {
+        return transport.call(node, WORKLOAD, set);
     }
 
     /** Examines a node's installation for a set that need not exist yet. */

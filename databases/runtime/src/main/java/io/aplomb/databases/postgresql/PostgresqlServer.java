@@ -1,5 +1,6 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
@@ -418,6 +419,11 @@ public final class PostgresqlServer implements DatabaseServer {
     @Override
     public ImportTarget importTarget() {
         return new PostgresqlImport(environment, instance);
+    }
+
+    @Override
+    public DatabaseWorkload workload() throws IOException {
+        return new PostgresqlWorkload(environment.node(), instance).read();
     }
 
     @Override

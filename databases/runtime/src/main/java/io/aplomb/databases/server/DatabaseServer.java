@@ -1,5 +1,6 @@
 package io.aplomb.databases.server;
 
+import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
@@ -99,6 +100,12 @@ public interface DatabaseServer extends AutoCloseable {
 
     /** Reads the counters of the server's load through a new connection. Any thread may call it. */
     Activity activity() throws IOException;
+
+    /** Reads the statistics of statements, and the waits for locks. Any thread may call it. */
+    default DatabaseWorkload workload() throws IOException {
+        throw new IOException(
+                "this engine has no statistics of statements, and no locks; in its shell, run: INFO commandstats");
+    }
 
     /**
      * Logs in to the primary over TCP, as an application does. It writes nothing, because a commit

@@ -72,6 +72,10 @@ final class ClientTest {
                     .contains("CREATE TABLE", "été")
                     .doesNotContain("OWNER TO", "aplomb");
 
+            if (engine != Engine.MYSQL) {
+                assertThat(set.primary().workload().note()).contains("keeps no statistics");
+            }
+
             Login wrong = new Login(login.set(), login.server(), "app", "app", "other");
             assertThatThrownBy(() -> SqlClient.of(wrong).dumpTo(dump))
                     .hasMessageMatching("(?s).*(authentication failed|Access denied).*");

@@ -23,4 +23,11 @@ final class MysqlClientSoak {
             Engine engine, @TempDir Path directory) throws Exception {
         ImportScenario.run(engine, directory);
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MYSQL", "GALERA"})
+    void workload_namesTheSlowAndTheFrequentStatement_andWhoBlocksWhom(
+            Engine engine, @TempDir Path directory) throws Exception {
+        WorkloadTest.check(engine, directory);
+    }
 }

@@ -1,0 +1,132 @@
+package io.aplomb.databases.postgresql;
+
+import io.aplomb.api.platform.DatabaseWorkload;
+import io.aplomb.api.platform.DatabaseWorkload.ClientSession;
+import io.aplomb.api.platform.DatabaseWorkload.LockWait;
+import io.aplomb.api.platform.DatabaseWorkload.StatementStatistics;
+import io.aplomb.databases.server.HandOverCheck;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The reader of pg_stat_statements and pg_stat_activity. It waits for no lock of a client.
+ * Thread-safe.
+ */
+record PostgresqlWorkload(String node, Instance instance) {
+    /** The command is used when the server is overloaded. */
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private static final String NOT_LOADED =
+            "The server keeps no statistics of statements. Add pg_stat_statements to its setting shared_preload_libraries.";
+
+    private static final String SCHEMA =
+            "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'";
+
+    /** The temporary users of a change of password are the application's. */
+    private static final String STATEMENTS =
+            """
+            SELECT datname, sum(calls), sum(total_exec_time), left(min(query), 2000) FROM %s.pg_stat_statements
+            JOIN pg_database d ON d.oid = dbid JOIN pg_roles r ON r.oid = userid
+            WHERE rolname !~ '^aplomb_(?!as_)' AND datname <> 'postgres' AND calls > 0 GROUP BY datname, queryid ORDER BY %s DESC LIMIT %d
+            """;
+
+    private static final String WAITS =
+            """
+            WITH waiting AS (
+                SELECT * FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND backend_type = 'client backend'
+                ORDER BY query_start LIMIT %d)
+            SELECT w.datname, (1000 * extract(epoch FROM now() - w.query_start))::bigint,
+                   w.pid, w.usename, w.state, w.query, b.pid, coalesce(b.usename, b.backend_type), b.state, b.query
+            FROM waiting w LEFT JOIN LATERAL (
+                SELECT * FROM pg_stat_activity WHERE pid IN (SELECT unnest(pg_blocking_pids(w.pid)))
+                ORDER BY xact_start LIMIT %d) b ON true
+            ORDER BY w.query_start, w.pid, b.xact_start
+            """
+                    .formatted(DatabaseWorkload.MAX_WAITS, HandOverCheck.MAX_LISTED);
+
+    DatabaseWorkload read() throws IOException {
+        try (Session session = instance.connect(Session.MONITOR, LIMIT)) {
+            List<LockWait> waits = waits(session);
+            String note = prepare(session);
+            if (!note.isEmpty()) {
+                return new DatabaseWorkload(node, List.of(), List.of(), waits, note);
+            }
+            return new DatabaseWorkload(
+                    node,
+                    statements(session, "sum(total_exec_time) / sum(calls)"),
+                    statements(session, "sum(calls)"),
+                    waits,
+                    "");
+        }
+    }
+
+    /** Creates the view of the statistics if it is missing, or returns why they cannot be read. */
+    private static String prepare(Session session) throws IOException {
+        if (!session.holds(
+                "EXISTS (SELECT FROM pg_settings WHERE name = 'pg_stat_statements.max')")) {
+            return NOT_LOADED;
+        } else if (session.text(SCHEMA).isEmpty()) {
+            if (session.holds("pg_is_in_recovery()")) {
+                return "A replica shows its statements once this command has run for the primary.";
+            }
+            session.execute("CREATE EXTENSION IF NOT EXISTS pg_stat_statements SCHEMA aplomb");
+        }
+        return "";
+    }
+
+    private static List<StatementStatistics> statements(Session session, String order)
+            throws IOException {
+        return session
+                .rows(
+                        STATEMENTS.formatted(
+                                session.text(SCHEMA), order, DatabaseWorkload.MAX_STATEMENTS))
+                .stream()
+                .map(
+                        row ->
+                                new StatementStatistics(
+                                        row.get(0),
+                                        Long.parseLong(row.get(1)),
+                                        Double.parseDouble(row.get(2)),
+                                        row.get(3)))
+                .toList();
+    }
+
+    private static List<LockWait> waits(Session session) throws IOException {
+        Map<String, List<List<String>>> bySession =
+                session.rows(WAITS).stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        row -> row.get(2),
+                                        LinkedHashMap::new,
+                                        Collectors.toList()));
+        List<LockWait> waits = new ArrayList<>();
+        for (List<List<String>> rows : bySession.values()) {
+            List<String> first = rows.getFirst();
+            List<ClientSession> blockers =
+                    rows.stream()
+                            .filter(row -> !row.get(6).isEmpty())
+                            .map(row -> session(row.subList(6, 10)))
+                            .toList();
+            waits.add(
+                    new LockWait(
+                            first.get(0),
+                            Math.max(0, Long.parseLong(first.get(1))),
+                            session(first.subList(2, 6)),
+                            blockers));
+        }
+        return waits;
+    }
+
+    private static ClientSession session(List<String> columns) {
+        return new ClientSession(
+                Long.parseLong(columns.get(0)),
+                columns.get(1),
+                columns.get(2).startsWith("idle"),
+                columns.get(3));
+    }
+}
