@@ -15,5 +15,5 @@ applications:
       WORDPRESS_KEY: '{secret:wordpress-key}'
     port: 8080
     health: /wp-login.php
-database: {engine: mariadb, on: [node1, node2]}
+database: {engine: mariadb, on: [node1, node2], tune: true}
 files: {on: [node1, node2], disk: /srv/bricks, root-disk: true, mount: /srv/shared}

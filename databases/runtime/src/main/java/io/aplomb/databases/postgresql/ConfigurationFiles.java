@@ -1,5 +1,6 @@
 package io.aplomb.databases.postgresql;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.aplomb.cluster.pki.HostIdentity;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
@@ -9,6 +10,7 @@ import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.host.security.Pem;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -262,7 +265,24 @@ final class ConfigurationFiles {
         values.putIfAbsent("wal_sender_timeout", "10s");
         Set<String> names = new HashSet<>(all.keySet());
         names.addAll(values.keySet());
+        if (!names.contains("shared_buffers") && exceedsMemory(account.read(automatic))) {
+            names.add("shared_buffers");
+        }
         replace(names, values);
+    }
+
+    /**
+     * Returns whether postgresql.auto.conf has buffers with which the server cannot run here. A
+     * restore, or a clone at another site, brings the file of a machine that may be much larger.
+     */
+    private static boolean exceedsMemory(String parameters) {
+        Matcher buffers =
+                Pattern.compile("(?m)^shared_buffers = '(\\d{1,9})MB'$").matcher(parameters);
+        long memoryMib =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                                .getTotalMemorySize()
+                        >> 20;
+        return buffers.find() && Long.parseLong(buffers.group(1)) > memoryMib * 3 / 4;
     }
 
     private void replace(Set<String> names, Map<String, String> parameters)

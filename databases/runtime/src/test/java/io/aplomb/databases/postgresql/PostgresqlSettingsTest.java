@@ -114,6 +114,20 @@ final class PostgresqlSettingsTest {
     }
 
     @Test
+    void buffersOfALargerMachine_areRemoved_andOthersStay() throws Exception {
+        String written =
+                "SELECT setting FROM pg_file_settings WHERE name = 'shared_buffers' AND sourcefile LIKE '%auto.conf'";
+        standby().alterSystem("SET shared_buffers = '200MB'");
+        standby().instance().install(false);
+        assertThat(standby().query(written)).isEqualTo("200MB");
+
+        standby().alterSystem("SET shared_buffers = '8000000MB'");
+        standby().instance().install(false);
+
+        assertThat(standby().query(written)).isEmpty();
+    }
+
+    @Test
     void defaultsOfTheServerTheRoleAndTheDatabase_doNotReachTheDaemonsSessions() throws Exception {
         String[] defaults = {
             "default_transaction_isolation = serializable",

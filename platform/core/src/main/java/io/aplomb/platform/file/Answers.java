@@ -46,7 +46,10 @@ public record Answers(
                         "    on: " + nodes));
         application.forEach(line -> lines.add("    " + line));
         engine.ifPresent(
-                label -> lines.add("database: {engine: %s, on: %s}".formatted(label, nodes)));
+                label ->
+                        lines.add(
+                                "database: {engine: %s, on: %s, tune: true}"
+                                        .formatted(label, nodes)));
         if (sharedFiles) {
             lines.add(
                     "files: {on: %s, disk: /srv/bricks, root-disk: true, mount: /srv/shared}"

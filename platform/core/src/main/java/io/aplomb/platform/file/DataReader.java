@@ -44,7 +44,15 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 value.text("password-secret"),
                 value.pairs("options"),
                 value.pairs("settings"),
-                moveSessions);
+                moveSessions,
+                tuning(value));
+    }
+
+    private static Database.Tuning tuning(Value value) {
+        if (!value.has("tune")) {
+            return Database.Tuning.UNSET;
+        }
+        return value.flag("tune", false) ? Database.Tuning.ON : Database.Tuning.OFF;
     }
 
     private void checkOnlyServer(Value value, Engine engine) {

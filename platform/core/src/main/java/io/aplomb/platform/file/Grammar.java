@@ -513,6 +513,10 @@ final class Grammar {
                                     new Text("[a-z][a-z0-9_.]*", "a name in lower case"),
                                     new Scalar()),
                             "Parameters of the servers, such as max_connections."),
+                    optional(
+                            "tune",
+                            new Flag(),
+                            "Whether the buffers are sized from the machines' memory, and statements are counted. Default: false."),
                     optional("options", databaseOptions(), "Options of aplomb db set."));
 
     private static final Section VALKEY =

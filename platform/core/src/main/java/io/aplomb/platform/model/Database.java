@@ -28,7 +28,17 @@ public record Database(
         Optional<String> passwordSecret,
         Map<String, String> options,
         Map<String, String> settings,
-        boolean moveSessions) {
+        boolean moveSessions,
+        Tuning tuning) {
+    /** The values of the key {@code tune}. */
+    public enum Tuning {
+        /** The servers keep their own values, and a plan suggests better ones. */
+        UNSET,
+        OFF,
+        /** The parameters that the settings leave open follow from the machines. */
+        ON
+    }
+
     /** The name of the replica set. */
     public static final String SET = "database";
 
@@ -68,19 +78,22 @@ public record Database(
                 passwordSecret,
                 options,
                 settings,
-                moveSessions);
+                moveSessions,
+                tuning);
     }
 
-    Database withDataDirectory(String path) {
+    /** Returns the database of a lab, whose machines all see the memory of their host. */
+    Database inLab() {
         return new Database(
                 engine,
                 on,
                 name,
                 port,
-                Optional.of(path),
+                Optional.of("/srv/database/data"),
                 passwordSecret,
                 options,
                 settings,
-                moveSessions);
+                moveSessions,
+                Tuning.OFF);
     }
 }

@@ -102,7 +102,7 @@ public record Platform(
                 timing,
                 entry.withoutMove(),
                 applications.stream().map(Application::unlimited).toList(),
-                database.map(each -> each.withDataDirectory("/srv/database/data")),
+                database.map(Database::inLab),
                 valkeys,
                 files.map(SharedFiles::onRootDisk),
                 kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),

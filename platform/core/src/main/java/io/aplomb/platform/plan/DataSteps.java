@@ -207,7 +207,8 @@ record DataSteps(Draft draft) {
         if (changed) {
             draft.changes.add(new Step.AwaitDatabase());
         }
-        new SetSteps(draft, Database.SET).parameters(database.settings());
+        new SetSteps(draft, Database.SET)
+                .parameters(new DatabaseTuning(platform(), database).settings(draft));
     }
 
     static List<String> nodes(DatabaseStatus set) {

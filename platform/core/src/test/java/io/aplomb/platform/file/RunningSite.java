@@ -7,6 +7,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.SiteStatus;
 import io.aplomb.api.platform.VolumeStatus;
@@ -53,8 +54,14 @@ final class RunningSite {
     private final Element cib;
     private final Journal journal;
     private final Set<String> offline;
+    private final Map<String, Integer> memoryGib;
 
     RunningSite(Platform site, String... offline) {
+        this(site, Map.of(), offline);
+    }
+
+    RunningSite(Platform site, Map<String, Integer> memoryGib, String... offline) {
+        this.memoryGib = memoryGib;
         this.offline = Set.of(offline);
         this.site = site;
         this.desired = compile(site);
@@ -68,6 +75,20 @@ final class RunningSite {
             done = each instanceof Step.Perform it ? done.with(it.operation(), true) : done;
         }
         this.journal = done;
+    }
+
+    private RunningSite(RunningSite other, Map<String, Integer> memoryGib) {
+        this.site = other.site;
+        this.desired = other.desired;
+        this.cib = other.cib;
+        this.journal = other.journal;
+        this.offline = other.offline;
+        this.memoryGib = memoryGib;
+    }
+
+    /** Returns the same site after its machines have got other amounts of memory. */
+    RunningSite withMemory(Map<String, Integer> gib) {
+        return new RunningSite(this, gib);
     }
 
     Element cib() {
@@ -203,7 +224,28 @@ final class RunningSite {
                                     List.of(),
                                     List.of()));
         }
-        return new PlatformSnapshot(0, site.name(), self, cluster, List.of());
+        return new PlatformSnapshot(
+                0,
+                site.name(),
+                self,
+                cluster,
+                memoryGib.entrySet().stream().map(RunningSite::machine).toList());
+    }
+
+    private static MachineStatus machine(Map.Entry<String, Integer> gib) {
+        return new MachineStatus(
+                gib.getKey(),
+                true,
+                "",
+                1,
+                0,
+                (long) gib.getValue() << 30,
+                0,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     private static DatabaseStatus status(Database database) {

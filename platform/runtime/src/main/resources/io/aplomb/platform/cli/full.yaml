@@ -28,7 +28,7 @@ applications:
     on: [app1, app2]
     service: apache2
     port: 8090
-database: {engine: mariadb, on: [data1, data2]}
+database: {engine: mariadb, on: [data1, data2], tune: true}
 files: {on: [data1, data2], disk: /bricks/brick1, mount: /srv/documents}
 backups: {to: "sftp:backup@vault.example.org:/backups", credentials: vault-ssh, every: 6h}
 alerts: {mail: ops@example.org, mail-server: mail.example.org}

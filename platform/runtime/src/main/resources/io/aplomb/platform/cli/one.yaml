@@ -8,5 +8,5 @@ applications:
     files: web                  # a directory beside this file, which is copied to the machine
     command: python3 server.py  # runs in that directory, and listens on $PORT
     health: /health
-database: {engine: postgresql, on: [node1]}
+database: {engine: postgresql, on: [node1], tune: true}
 files: {on: [node1], disk: /srv/bricks, root-disk: true, mount: /srv/shared}

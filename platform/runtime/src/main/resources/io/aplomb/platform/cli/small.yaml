@@ -9,4 +9,4 @@ applications:
     files: web                  # a directory beside this file, which is copied to the machines
     command: python3 server.py  # runs in that directory, and listens on $PORT
     health: /health
-database: {engine: postgresql, on: [node1, node2]}
+database: {engine: postgresql, on: [node1, node2], tune: true}

@@ -134,7 +134,7 @@ class PlatformCommandsTest {
                             command: 'server --motd ''a: b'''
                             port: 8080
                             health: /health
-                        database: {engine: postgresql, on: [a, b]}
+                        database: {engine: postgresql, on: [a, b], tune: true}
                         """);
         assertThat(run("", "plan", "--offline")).isZero();
         assertThat(printed())
