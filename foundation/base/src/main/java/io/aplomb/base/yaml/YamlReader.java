@@ -58,7 +58,11 @@ public final class YamlReader {
     }
 
     private SourcePosition position(Optional<Mark> mark) {
-        return mark.map(at -> new SourcePosition(file, at.getLine() + 1, at.getColumn() + 1))
+        // A node can be that of another reader's file.
+        return mark.map(
+                        at ->
+                                new SourcePosition(
+                                        at.getName(), at.getLine() + 1, at.getColumn() + 1))
                 .orElse(SourcePosition.ofFile(file));
     }
 

@@ -42,7 +42,7 @@ public final class PlatformTopology {
     static final String DAEMON = "aplomb";
 
     private static final String NETWORK = "lan";
-    private static final Pattern APPLICATIONS = Pattern.compile("(?m)^applications\\s*:");
+    private static final Pattern PLATFORM_KEY = Pattern.compile("(?m)^(applications|extends)\\s*:");
     private static final String POSTGRESQL = "/etc/lab/postgresql.sh";
     private static final int DAEMON_PORT = 2224;
 
@@ -59,7 +59,7 @@ public final class PlatformTopology {
     static boolean isPlatformFile(String name) throws IOException {
         return !Topologies.SHIPPED.contains(name)
                 && Files.isRegularFile(Path.of(name))
-                && APPLICATIONS.matcher(Files.readString(Path.of(name))).find();
+                && PLATFORM_KEY.matcher(Files.readString(Path.of(name))).find();
     }
 
     /** Loads the topology that an argument of {@code lab up} stands for. */

@@ -645,8 +645,14 @@ final class Grammar {
                             new Flag(),
                             "Whether WireGuard encrypts the traffic between the machines; by default if an address is public."));
 
+    static final Text BASE = new Text("[\\w][\\w.-]*", "the name of a file, such as platform.yaml");
+
     static final Section FILE =
             new Section(
+                    optional(
+                            Inheritance.KEY,
+                            BASE,
+                            "A platform file in the same directory, whose keys this one inherits."),
                     required("name", NAME, "The name of the platform and of its cluster."),
                     required("machines", ADDRESSES, "The addresses of the machines, by host name."),
                     optional("witness", MACHINE, "The machine that only votes."),

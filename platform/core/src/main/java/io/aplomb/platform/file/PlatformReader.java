@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -34,6 +36,14 @@ public final class PlatformReader {
     private final Value root;
     private final Predicate<String> exists;
     private final Map<IpAddress, String> owners = new HashMap<>();
+
+    /**
+     * A valid file.
+     *
+     * @param text its text with all that it inherits, which needs no other file
+     * @param bases the names of the files that it extends
+     */
+    public record Result(PlatformFile contents, String text, Set<String> bases) {}
 
     private PlatformReader(YamlReader yaml, Value root, Predicate<String> exists) {
         this.yaml = yaml;
@@ -51,15 +61,40 @@ public final class PlatformReader {
      */
     public static Optional<PlatformFile> read(
             String file, String text, Predicate<String> exists, Diagnostics diagnostics) {
+        return read(file, text, exists, _ -> Optional.empty(), diagnostics).map(Result::contents);
+    }
+
+    /**
+     * Like {@link #read(String, String, Predicate, Diagnostics)}, for a file that may extend
+     * others.
+     *
+     * @param bases returns the text of a file in the same directory, if it exists
+     */
+    public static Optional<Result> read(
+            String file,
+            String text,
+            Predicate<String> exists,
+            Function<String, Optional<String>> bases,
+            Diagnostics diagnostics) {
         Diagnostics found = new Diagnostics();
         YamlReader yaml = new YamlReader(file, found);
-        Optional<PlatformFile> result =
-                yaml.parse(text)
-                        .flatMap(node -> root(yaml, node))
+        Set<String> extended = new HashSet<>();
+        Function<String, Optional<String>> recorded =
+                name -> {
+                    extended.add(name);
+                    return bases.apply(name);
+                };
+        Optional<Node> merged = new Inheritance(recorded, found).read(file, text);
+        Optional<PlatformFile> contents =
+                merged.flatMap(node -> root(yaml, node))
                         .map(root -> new PlatformReader(yaml, root, exists).sites());
         diagnostics.addAll(
                 found.all().stream().sorted(Comparator.comparing(Diagnostic::position)).toList());
-        return result.filter(_ -> !found.hasErrors());
+        if (found.hasErrors() || contents.isEmpty()) {
+            return Optional.empty();
+        }
+        String whole = extended.isEmpty() ? text : Inheritance.print(merged.orElseThrow());
+        return Optional.of(new Result(contents.get(), whole, Set.copyOf(extended)));
     }
 
     private static Optional<Value> root(YamlReader yaml, Node node) {

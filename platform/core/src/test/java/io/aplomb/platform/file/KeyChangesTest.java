@@ -108,6 +108,8 @@ class KeyChangesTest {
     void table_setsAndRemovesEachKey_andRenamesEachName() throws IOException {
         Set<String> missing = new TreeSet<>();
         addRequiredRows("", Grammar.FILE, missing);
+        missing.remove(
+                "remove " + Inheritance.KEY); // an applied file has been merged, and lacks this key
         List<String> edits = rows().stream().map(each -> each.edits().getFirst()).toList();
 
         missing.removeIf(

@@ -12,6 +12,7 @@ import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.Archive;
+import io.aplomb.platform.node.BaseFile;
 import io.aplomb.platform.node.Extraction;
 import io.aplomb.platform.node.FileList;
 import io.aplomb.platform.node.HashCache;
@@ -55,7 +56,7 @@ import java.util.stream.Stream;
 public record Source(
         Path file,
         int author,
-        PlatformFile contents,
+        PlatformReader.Result parsed,
         Map<String, Path> paths,
         Map<Path, FileList> lists,
         Map<String, String> facts)
@@ -80,12 +81,13 @@ public record Source(
     public static Source read(String file) throws IOException {
         Path path = existing(file);
         Path directory = Objects.requireNonNull(path.toAbsolutePath().getParent()).toRealPath();
-        return read(file, path, name -> directory.resolve(name).normalize());
+        return read(file, path, name -> directory.resolve(name).normalize(), directory::resolve);
     }
 
     /** Reads a file whose local files need not exist. */
     public static PlatformFile describe(String file) throws IOException {
-        return parse(file, existing(file), _ -> true);
+        Path path = existing(file);
+        return parse(file, path, _ -> true, path::resolveSibling).contents();
     }
 
     /** Unpacks what {@link #writeBundle} has written, in the directory of that, and reads it. */
@@ -149,10 +151,9 @@ public record Source(
         if (file == null) {
             throw new IOException("the copy of the platform has no platform file");
         }
-        return read(
-                String.valueOf(file.getFileName()),
-                file,
-                name -> contents.getOrDefault(key(name), directory.resolve(key(name))));
+        Function<String, Path> places =
+                name -> contents.getOrDefault(key(name), directory.resolve(key(name)));
+        return read(String.valueOf(file.getFileName()), file, places, places);
     }
 
     /** Reads another file. Of its local files, those that this one has too are this one's. */
@@ -160,20 +161,27 @@ public record Source(
         Path path = existing(other);
         Path directory = Objects.requireNonNull(path.toAbsolutePath().getParent()).toRealPath();
         return read(
-                other, path, name -> paths.getOrDefault(name, directory.resolve(name).normalize()));
+                other,
+                path,
+                name -> paths.getOrDefault(name, directory.resolve(name).normalize()),
+                directory::resolve);
+    }
+
+    /** Returns what the file describes. */
+    public PlatformFile contents() {
+        return parsed.contents();
     }
 
     /** Returns a copy that compiles for the present operating systems of a site's machines. */
     public Source on(Cluster cluster, Platform site) throws IOException {
-        return new Source(
-                file, author, contents, paths, lists, new Observer(cluster).systems(site));
+        return new Source(file, author, parsed, paths, lists, new Observer(cluster).systems(site));
     }
 
     /** Returns a copy in which a name stands for other files. */
     Source with(String name, FileList files) {
         Map<String, Path> changed = new HashMap<>(paths);
         changed.put(name, files.tree().path());
-        Source source = new Source(file, author, contents, changed, lists, facts);
+        Source source = new Source(file, author, parsed, changed, lists, facts);
         source.lists.put(files.tree().path(), files);
         return source;
     }
@@ -237,24 +245,33 @@ public record Source(
         return path;
     }
 
-    private static Source read(String file, Path path, Function<String, Path> places)
+    /** The files that it extends count as local files, so that a bundle has them. */
+    private static Source read(
+            String file, Path path, Function<String, Path> places, Function<String, Path> bases)
             throws IOException {
         Map<String, Path> paths = new HashMap<>();
-        PlatformFile contents =
-                parse(file, path, name -> Files.exists(paths.computeIfAbsent(name, places)));
+        PlatformReader.Result parsed =
+                parse(file, path, name -> Files.exists(paths.computeIfAbsent(name, places)), bases);
+        parsed.bases().forEach(name -> paths.put(name, bases.apply(name)));
         return new Source(
                 path.toAbsolutePath(),
                 (int) Files.getAttribute(path, "unix:uid"),
-                contents,
+                parsed,
                 paths,
                 Map.of(),
                 Map.of());
     }
 
-    private static PlatformFile parse(String file, Path path, Predicate<String> exists)
+    private static PlatformReader.Result parse(
+            String file, Path path, Predicate<String> exists, Function<String, Path> bases)
             throws IOException {
         Diagnostics diagnostics = new Diagnostics();
-        return PlatformReader.read(file, Files.readString(path), exists, diagnostics)
+        return PlatformReader.read(
+                        file,
+                        Files.readString(path),
+                        exists,
+                        name -> BaseFile.text(bases.apply(name)),
+                        diagnostics)
                 .orElseThrow(
                         () ->
                                 new IOException(
@@ -340,7 +357,7 @@ public record Source(
         return Revision.of(
                 author.contains(":") ? author : author + ":" + file.normalize(),
                 System.currentTimeMillis(),
-                Files.readString(file),
+                parsed.text(),
                 texts(desired.platform()),
                 desired,
                 inLab);

@@ -173,20 +173,19 @@ public final class PlatformBackup implements AutoCloseable {
     /** Returns the platform of another file, with the releases of the backup. */
     Source source(Source other) {
         Map<String, Path> paths = new HashMap<>(other.paths());
-        paths.replaceAll(source.paths()::getOrDefault);
+        paths.replaceAll(
+                (name, own) ->
+                        other.parsed().bases().contains(name)
+                                ? own
+                                : source.paths().getOrDefault(name, own));
         return new Source(
-                other.file(),
-                other.author(),
-                other.contents(),
-                paths,
-                other.lists(),
-                other.facts());
+                other.file(), other.author(), other.parsed(), paths, other.lists(), other.facts());
     }
 
     /** Returns the differences between the platform file in the backup and another. */
     String difference(String file) throws IOException {
         return TextDifference.of(
-                Files.readString(source.file()), Files.readString(Path.of(file)), "backup", file);
+                source.parsed().text(), source.withFile(file).parsed().text(), "backup", file);
     }
 
     /**

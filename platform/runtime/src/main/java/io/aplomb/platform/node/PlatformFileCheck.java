@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** The doctor's check of a platform file. The files that it names must exist beside it. */
 final class PlatformFileCheck implements FileCheck {
-    private static final Pattern PLATFORM = Pattern.compile("(?m)^(applications|entry)\\s*:");
+    private static final Pattern PLATFORM =
+            Pattern.compile("(?m)^(applications|entry|extends)\\s*:");
 
     @Override
     public boolean recognizes(String text) {
@@ -30,9 +31,10 @@ final class PlatformFileCheck implements FileCheck {
                                 file.toString(),
                                 Files.readString(file),
                                 name -> Files.exists(file.resolveSibling(name)),
+                                name -> BaseFile.text(file.resolveSibling(name)),
                                 diagnostics)
                         .stream()
-                        .flatMap(read -> read.sites().stream())
+                        .flatMap(read -> read.contents().sites().stream())
                         .flatMap(
                                 site ->
                                         Stream.concat(

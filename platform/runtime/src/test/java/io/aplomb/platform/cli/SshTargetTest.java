@@ -200,6 +200,25 @@ class SshTargetTest {
     }
 
     @Test
+    void fileThatExtendsAnother_isCompleteInABundleAndInARevision() throws IOException {
+        Path staging = file.resolveSibling("staging.yaml");
+        Files.writeString(
+                staging,
+                "extends: platform.yaml\nname: staging\nmachines: {s1: 192.0.2.21}\nentry: {external: true}\n");
+        Source original = Source.read(staging.toString());
+        try (OutputStream out = Files.newOutputStream(directory.resolve("bundle"))) {
+            original.writeBundle(out);
+        }
+        Desired expected = original.compile(original.contents().main());
+        Files.delete(file);
+
+        Source copy = Source.readBundle(directory.resolve("bundle"));
+
+        assertThat(copy.compile(copy.contents().main())).isEqualTo(expected);
+        assertThat(copy.revision(expected, "me", false).compile("s1")).contains(expected);
+    }
+
+    @Test
     void commands_withoutAnyMachine_giveEachReason() {
         for (String command : List.of("plan", "apply", "drill")) {
             assertThat(run(command, file.toString())).isOne();

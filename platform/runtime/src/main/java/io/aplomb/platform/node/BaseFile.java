@@ -1,0 +1,22 @@
+package io.aplomb.platform.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The reader of a file that a platform file extends. */
+public final class BaseFile {
+    private BaseFile() {}
+
+    /** Returns its text, or empty unless it is a regular file that can be read as text. */
+    public static Optional<String> text(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    ? Optional.of(Files.readString(file))
+                    : Optional.empty();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+}
