@@ -2,9 +2,9 @@ package io.aplomb.system.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.system.DocumentedFile;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
-import io.aplomb.testkit.ProjectDirectory;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,16 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 class DatabaseGuideTest {
     private static final String ENGLISH = "docs/guides/databases.md";
     private static final String FRENCH = "docs/fr/bases-de-donnees.md";
-    private static final Pattern BLOCK = Pattern.compile("```\\w+\n(.*?)```", Pattern.DOTALL);
     private static final long LIMIT_S = 420;
 
     @TempDir private Path directory;
 
     private static List<String> examples(String page) throws IOException {
-        return BLOCK.matcher(Files.readString(ProjectDirectory.root().resolve(page)))
-                .results()
-                .flatMap(block -> block.group(1).lines())
-                .toList();
+        return DocumentedFile.examples(page, "\\w+");
     }
 
     @Test

@@ -2,10 +2,12 @@ package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.system.DocumentedFile;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -47,6 +49,7 @@ record LaptopSteps(PlatformLab lab, Path directory) {
         checkInputAndExitCode();
         checkReport();
         checkInterruption();
+        checkDatabaseGuide();
     }
 
     private String onLaptop(String script) throws Exception {
@@ -66,6 +69,28 @@ record LaptopSteps(PlatformLab lab, Path directory) {
 
         assertThat(outcome.output()).endsWith("typed it's --lab *\n");
         assertThat(outcome.exitCode()).isEqualTo(7);
+    }
+
+    /**
+     * The blog's own database stands for the former server, whose password is then stored already.
+     */
+    private void checkDatabaseGuide() throws Exception {
+        List<String> commands = DocumentedFile.examples("docs/guides/daily-database.md", "sh");
+        assertThat(DocumentedFile.examples("docs/fr/base-au-quotidien.md", "sh"))
+                .isEqualTo(commands);
+        String script =
+                String.join("\n", commands)
+                        .replace("aplomb secret set old-password", "")
+                        .replace("old-password", "database-password-blog")
+                        .replace("old.example.org", "192.0.2.11");
+
+        assertThat(lab.must(onLaptop("set -e\n" + script) + " </dev/null"))
+                .containsSubsequence(
+                        "2 posts",
+                        "Wrote blog.sql.gz",
+                        "Imported 1 table with 2 rows into blog",
+                        "Imported 1 table with 2 rows into blog",
+                        "No session on n1 waits for a lock");
     }
 
     private void checkReport() throws Exception {
