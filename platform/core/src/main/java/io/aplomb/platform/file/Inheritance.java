@@ -172,7 +172,8 @@ record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnos
             NodeTuple known = merged.get(entry.name());
             if (depth == 0 && entry.name().equals(KEY)) {
                 continue;
-            } else if (known == null) {
+            }
+            if (known == null) {
                 merged.put(entry.name(), new NodeTuple(entry.key(), entry.value()));
             } else if (entry.value() instanceof ScalarNode scalar
                     && scalar.isPlain()
