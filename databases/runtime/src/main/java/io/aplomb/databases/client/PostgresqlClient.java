@@ -42,12 +42,14 @@ record PostgresqlClient(Login login) implements SqlClient {
      * A dump has the rows of a partitioned table's partitions, but not those of another table's
      * children.
      */
-    private static final String COUNT =
-            """
+    private static String count(String table) {
+        return """
             SELECT CASE WHEN EXISTS (SELECT FROM pg_extension WHERE c.oid = ANY (extconfig)) THEN %3$s
                         WHEN relkind = 'p' THEN (SELECT count(*) FROM %1$s) ELSE (SELECT count(*) FROM ONLY %1$s) END
             FROM pg_class c WHERE oid = '%2$s'::regclass;
-            """;
+            """
+                .formatted(table, table.replace("'", "''"), NOT_COUNTED);
+    }
 
     @Override
     public ClientCommand shell(boolean readOnly, List<String> arguments) throws IOException {
@@ -117,7 +119,7 @@ record PostgresqlClient(Login login) implements SqlClient {
     @Override
     public String countRows(List<String> tables) {
         return tables.stream()
-                .map(table -> COUNT.formatted(table, table.replace("'", "''"), NOT_COUNTED))
+                .map(PostgresqlClient::count)
                 .collect(Collectors.joining("", BEGIN_COUNT, "ROLLBACK;\n"));
     }
 
