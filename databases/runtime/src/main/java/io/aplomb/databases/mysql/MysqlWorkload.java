@@ -25,14 +25,6 @@ record MysqlWorkload(Instance instance) {
     private static final String SWITCHED_OFF =
             "The server keeps no statistics of statements, and does not report who locks a table. Give it the setting performance_schema=ON.";
 
-    /** The daemon's sessions have no current database. The timers count picoseconds. */
-    private static final String STATEMENTS =
-            """
-            SELECT schema_name AS db, count_star AS calls, sum_timer_wait / 1e9 AS ms, digest_text AS q
-            FROM performance_schema.events_statements_summary_by_digest
-            WHERE schema_name NOT REGEXP '^aplomb(_|$)' AND count_star > 0 ORDER BY %s DESC LIMIT %d
-            """;
-
     private static final String SESSIONS =
             "SELECT id AS i, user AS u, db AS db, command AS c, state AS s, time AS t, LEFT(info, 2000) AS q FROM information_schema.processlist ORDER BY time DESC, id";
 
@@ -82,7 +74,16 @@ record MysqlWorkload(Instance instance) {
 
     private static List<StatementStatistics> statements(Session session, String order)
             throws IOException {
-        return session.rows(STATEMENTS.formatted(order, DatabaseWorkload.MAX_STATEMENTS)).stream()
+        // The daemon's sessions have no current database. The timers count picoseconds.
+        return session
+                .rows(
+                        """
+            SELECT schema_name AS db, count_star AS calls, sum_timer_wait / 1e9 AS ms, digest_text AS q
+            FROM performance_schema.events_statements_summary_by_digest
+            WHERE schema_name NOT REGEXP '^aplomb(_|$)' AND count_star > 0 ORDER BY %s DESC LIMIT %d
+            """
+                                .formatted(order, DatabaseWorkload.MAX_STATEMENTS))
+                .stream()
                 .map(
                         row ->
                                 new StatementStatistics(

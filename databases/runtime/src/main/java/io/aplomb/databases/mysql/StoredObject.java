@@ -19,22 +19,22 @@ record StoredObject(String kind, String name, Map<String, String> settings, Stri
     static final String TRIGGER = "TRIGGER";
     static final String VIEW = "VIEW";
 
-    /**
-     * The triggers come first, because the application may be writing, and in the order in which
-     * they fire.
-     */
-    private static final String NAMES =
-            """
+    /** Returns the objects of a database, without their definitions. */
+    static List<StoredObject> names(Session session, String database) throws IOException {
+        // The triggers come first, because the application may be writing, and in the order in
+        // which
+        // they fire.
+        return session
+                .rows(
+                        """
             SELECT 'TRIGGER' AS k, trigger_name AS n, 1 AS a, action_order AS b FROM information_schema.triggers WHERE trigger_schema = '%1$s'
             UNION ALL SELECT CONCAT(routine_type), routine_name, 2, LENGTH(routine_type) FROM information_schema.routines WHERE routine_schema = '%1$s'
             UNION ALL SELECT 'VIEW', table_name, 3, 0 FROM information_schema.views WHERE table_schema = '%1$s'
             UNION ALL SELECT 'EVENT', event_name, 4, 0 FROM information_schema.events WHERE event_schema = '%1$s'
             ORDER BY a, b
-            """;
-
-    /** Returns the objects of a database, without their definitions. */
-    static List<StoredObject> names(Session session, String database) throws IOException {
-        return session.rows(NAMES.formatted(database)).stream()
+            """
+                                .formatted(database))
+                .stream()
                 .map(row -> new StoredObject(row.get("k"), row.get("n"), Map.of(), ""))
                 .toList();
     }

@@ -45,25 +45,6 @@ record PostgresqlImport(Environment environment, Instance instance) implements I
             JOIN pg_roles r ON r.oid = extowner WHERE rolsuper AND extname <> 'plpgsql' ORDER BY e.oid
             """;
 
-    /** The name of the column with ICU's locale depends on the version. */
-    private static final String LOCALE =
-            """
-            SELECT format('ENCODING %%L LC_COLLATE %%L LC_CTYPE %%L', pg_encoding_to_char(encoding), datcollate, datctype)
-                || CASE j->>'datlocprovider'
-                   WHEN 'i' THEN format(' LOCALE_PROVIDER icu ICU_LOCALE %%L', coalesce(j->>'datlocale', j->>'daticulocale'))
-                   WHEN 'b' THEN format(' LOCALE_PROVIDER builtin BUILTIN_LOCALE %%L', j->>'datlocale') ELSE '' END
-            FROM pg_database d, to_jsonb(d) j WHERE datname = '%s'
-            """;
-
-    /** The statements that give the staging database the privileges and the limit of another. */
-    private static final String PRIVILEGES =
-            """
-            SELECT format('GRANT %%s ON DATABASE %1$s TO %%s', privilege_type,
-                          CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
-            FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))) WHERE datname = '%2$s'
-            UNION ALL SELECT 'ALTER DATABASE %1$s CONNECTION LIMIT ' || datconnlimit FROM pg_database WHERE datname = '%2$s'
-            """;
-
     @Override
     public ImportCapacity capacity(String database) throws IOException {
         try (Session session = instance.connect(Session.MONITOR, database, LIMIT)) {
@@ -102,12 +83,21 @@ record PostgresqlImport(Environment environment, Instance instance) implements I
                 privileged.put(STATISTICS, "public");
             }
             privileged.replaceAll(extensions::getOrDefault);
+            // The name of the column with ICU's locale depends on the version.
             session.execute(
                     "CREATE DATABASE %s OWNER \"%s\" TEMPLATE template0 ALLOW_CONNECTIONS false %s"
                             .formatted(
                                     STAGING,
                                     database.user(),
-                                    session.text(LOCALE.formatted(database.name()))));
+                                    session.text(
+                                            """
+            SELECT format('ENCODING %%L LC_COLLATE %%L LC_CTYPE %%L', pg_encoding_to_char(encoding), datcollate, datctype)
+                || CASE j->>'datlocprovider'
+                   WHEN 'i' THEN format(' LOCALE_PROVIDER icu ICU_LOCALE %%L', coalesce(j->>'datlocale', j->>'daticulocale'))
+                   WHEN 'b' THEN format(' LOCALE_PROVIDER builtin BUILTIN_LOCALE %%L', j->>'datlocale') ELSE '' END
+            FROM pg_database d, to_jsonb(d) j WHERE datname = '%s'
+            """
+                                                    .formatted(database.name()))));
         }
         new Initializer(environment, instance)
                 .createDatabase(new OwnedDatabase(STAGING, database.user(), database.secret()));
@@ -132,12 +122,13 @@ record PostgresqlImport(Environment environment, Instance instance) implements I
         staging.execute(
                 "CREATE EXTENSION IF NOT EXISTS %s SCHEMA %s CASCADE"
                         .formatted(TableNames.quoted(name), TableNames.quoted(schema)));
-        String grants =
+        executeResults(
+                staging,
                 """
                 SELECT format('GRANT SELECT, %%s ON %%s TO %%I', CASE relkind WHEN 'S' THEN 'UPDATE' ELSE 'INSERT' END, c.oid::regclass, '%s')
                 FROM pg_extension JOIN pg_class c ON c.oid = ANY (extconfig) WHERE extname = %s
-                """;
-        executeResults(staging, grants.formatted(owner, Session.literal(name)));
+                """
+                        .formatted(owner, Session.literal(name)));
     }
 
     private static void executeResults(Session session, String query) throws IOException {
@@ -157,7 +148,17 @@ record PostgresqlImport(Environment environment, Instance instance) implements I
             if (staged.isEmpty()) {
                 throw new IOException("the imported data is gone");
             }
-            executeResults(session, PRIVILEGES.formatted(STAGING, database.name()));
+            // The statements that give the staging database the privileges and the limit of
+            // another.
+            executeResults(
+                    session,
+                    """
+            SELECT format('GRANT %%s ON DATABASE %1$s TO %%s', privilege_type,
+                          CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END)
+            FROM pg_database, aclexplode(coalesce(datacl, acldefault('d', datdba))) WHERE datname = '%2$s'
+            UNION ALL SELECT 'ALTER DATABASE %1$s CONNECTION LIMIT ' || datconnlimit FROM pg_database WHERE datname = '%2$s'
+            """
+                            .formatted(STAGING, database.name()));
             String terminate =
                     "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datid = %s OR datname = '%s'"
                             .formatted(present, STAGING);

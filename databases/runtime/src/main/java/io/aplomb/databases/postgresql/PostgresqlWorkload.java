@@ -27,14 +27,6 @@ record PostgresqlWorkload(String node, Instance instance) {
     private static final String SCHEMA =
             "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'";
 
-    /** The temporary users of a change of password are the application's. */
-    private static final String STATEMENTS =
-            """
-            SELECT datname, sum(calls), sum(total_exec_time), left(min(query), 2000) FROM %s.pg_stat_statements
-            JOIN pg_database d ON d.oid = dbid JOIN pg_roles r ON r.oid = userid
-            WHERE rolname !~ '^aplomb_(?!as_)' AND datname <> 'postgres' AND calls > 0 GROUP BY datname, queryid ORDER BY %s DESC LIMIT %d
-            """;
-
     private static final String WAITS =
             """
             WITH waiting AS (
@@ -81,10 +73,18 @@ record PostgresqlWorkload(String node, Instance instance) {
 
     private static List<StatementStatistics> statements(Session session, String order)
             throws IOException {
+        // The temporary users of a change of password are the application's.
         return session
                 .rows(
-                        STATEMENTS.formatted(
-                                session.text(SCHEMA), order, DatabaseWorkload.MAX_STATEMENTS))
+                        """
+            SELECT datname, sum(calls), sum(total_exec_time), left(min(query), 2000) FROM %s.pg_stat_statements
+            JOIN pg_database d ON d.oid = dbid JOIN pg_roles r ON r.oid = userid
+            WHERE rolname !~ '^aplomb_(?!as_)' AND datname <> 'postgres' AND calls > 0 GROUP BY datname, queryid ORDER BY %s DESC LIMIT %d
+            """
+                                .formatted(
+                                        session.text(SCHEMA),
+                                        order,
+                                        DatabaseWorkload.MAX_STATEMENTS))
                 .stream()
                 .map(
                         row ->

@@ -149,6 +149,7 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         }
     }
 
+    @SuppressWarnings("ClosingStandardOutputStreams") // the filter only flushes the stream
     private static void showErrors(Process process) {
         try (OutputStream err = new TerminalFilter(System.err, TerminalFilter.Mode.TEXT)) {
             process.getErrorStream().transferTo(err);
