@@ -13,6 +13,7 @@ import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,7 @@ final class LocalDatabaseAccessTest {
                                                         Member.Tags.DEFAULT,
                                                         Member.Status.UNKNOWN,
                                                         Member.Request.NONE)
-                                                .with(states.get(node)))
+                                                .with(Objects.requireNonNull(states.get(node))))
                         .toList();
         return ReplicaSet.create(new Settings("main", engine, Map.of()), "n1", members).with(phase);
     }
