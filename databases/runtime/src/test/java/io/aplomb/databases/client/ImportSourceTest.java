@@ -27,7 +27,7 @@ final class ImportSourceTest {
     }
 
     @Test
-    void urlAndFile_areToldApart() throws IOException {
+    void urlAndFile_areDistinguished() throws IOException {
         assertThat(ImportSource.of("postgresql://u@[::1]:5433/db?sslmode=require"))
                 .isInstanceOf(ImportSource.Server.class);
         assertThat(ImportSource.of("a:b@c.sql"))
