@@ -24,17 +24,22 @@ record TargetDispatch(
     /** Runs a command that {@link Invocation#supports(List)}, and returns its exit code. */
     int run(List<String> line) {
         try {
-            Invocation invocation = Invocation.of(line);
-            return switch (Target.of(invocation, environment, Path.of(""))) {
-                case HERE -> parser.applyAsInt(invocation.localArguments());
-                case SSH -> new SshTarget(environment, out, err).run(invocation);
-                case LAB -> new LabPlatforms(environment, out, err).run(invocation);
-            };
+            return run(Invocation.of(line));
         } catch (IOException failed) {
             err.println("Error: " + failed.getMessage());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return 1;
+    }
+
+    private int run(Invocation invocation) throws IOException, InterruptedException {
+        return switch (Target.of(invocation, environment, Path.of(""))) {
+            case HERE -> parser.applyAsInt(invocation.localArguments());
+            case SSH -> new SshTarget(environment, out, err).run(invocation);
+            case LAB -> new LabPlatforms(environment, out, err).run(invocation);
+            case TEMPORARY_LAB ->
+                    new LabPlatforms(environment, out, err).runOnBackups(invocation, this::run);
+        };
     }
 }

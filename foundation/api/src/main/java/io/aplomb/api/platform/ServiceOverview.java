@@ -3,6 +3,7 @@ package io.aplomb.api.platform;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable description of what a platform file's cluster must serve, with the faults that its
@@ -12,6 +13,7 @@ import java.util.Objects;
  * @param maintainedMachine the machine whose turn it is in {@code aplomb maintain}, or empty
  * @param excluded the machines that are out of service because of the network, with the reasons
  * @param entryFaults the machines whose entry the others find not to serve, with the reasons
+ * @param lastRebuild null unless the platform has been built from its backups
  */
 public record ServiceOverview(
         List<ServedApplication> applications,
@@ -19,7 +21,8 @@ public record ServiceOverview(
         String maintainedMachine,
         List<MeasuredFault> faults,
         Map<String, String> excluded,
-        Map<String, String> entryFaults) {
+        Map<String, String> entryFaults,
+        @Nullable LastRebuild lastRebuild) {
     /** Copies the lists. */
     public ServiceOverview {
         applications = List.copyOf(applications);
@@ -33,14 +36,35 @@ public record ServiceOverview(
     /** Returns a copy with other faults. */
     public ServiceOverview withFaults(List<MeasuredFault> changed) {
         return new ServiceOverview(
-                applications, balancers, maintainedMachine, changed, excluded, entryFaults);
+                applications,
+                balancers,
+                maintainedMachine,
+                changed,
+                excluded,
+                entryFaults,
+                lastRebuild);
     }
 
     /** Returns a copy with other excluded machines. */
     public ServiceOverview withExcluded(Map<String, String> changed) {
         return new ServiceOverview(
-                applications, balancers, maintainedMachine, faults, changed, entryFaults);
+                applications,
+                balancers,
+                maintainedMachine,
+                faults,
+                changed,
+                entryFaults,
+                lastRebuild);
     }
+
+    /**
+     * A build of the whole platform from its backups.
+     *
+     * @param endMs milliseconds since the epoch
+     * @param sizeBytes the size of the backups' data
+     * @param inLab whether it was part of a rehearsal, on another computer
+     */
+    public record LastRebuild(long endMs, long durationMs, long sizeBytes, boolean inLab) {}
 
     /**
      * An application.

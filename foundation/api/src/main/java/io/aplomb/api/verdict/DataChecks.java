@@ -7,6 +7,7 @@ import io.aplomb.api.platform.DatabaseStatus.DatabaseMember;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.MirrorStatus;
+import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.api.platform.SiteStatus;
@@ -17,6 +18,7 @@ import io.aplomb.api.platform.VolumeStatus.VolumeProblem;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.api.verdict.PlatformProblem.Impact;
 import io.aplomb.api.verdict.PlatformVerdict.PartSummary;
+import io.aplomb.base.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +56,9 @@ record DataChecks(Facts facts, Problems problems) {
                 && !facts.isStandby()) {
             parts.add(new PartSummary("backup", "", "none", "no backups are configured"));
         }
+        Optional.ofNullable(facts.service().lastRebuild())
+                .map(DataChecks::summary)
+                .ifPresent(parts::add);
         SiteStatus site = cluster.site();
         if (site != null) {
             warn(ProblemKind.SITE, site.name(), site.problems());
@@ -220,6 +225,19 @@ record DataChecks(Facts facts, Problems problems) {
         return !copies.isEmpty()
                 && copies.stream()
                         .allMatch(brick -> brick.freeBytes() <= RESERVED_SHARE * brick.sizeBytes());
+    }
+
+    private static PartSummary summary(ServiceOverview.LastRebuild rebuild) {
+        return new PartSummary(
+                "rebuild",
+                "",
+                rebuild.inLab() ? "rehearsed" : "done",
+                "last rebuilt from %s of backups at %s, in %d s%s"
+                        .formatted(
+                                Amounts.size(rebuild.sizeBytes()),
+                                BackupStatus.time(rebuild.endMs()),
+                                rebuild.durationMs() / 1000,
+                                rebuild.inLab() ? ", in a lab" : ""));
     }
 
     private PartSummary check(BackupStatus job) {

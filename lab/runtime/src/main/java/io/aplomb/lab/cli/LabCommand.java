@@ -16,7 +16,7 @@ import java.util.Map;
 public final class LabCommand {
     public static final String NAME = "lab";
 
-    /** The internal supervisor command. Arguments: DIRECTORY TOPOLOGY MODE DISKS KEPT. */
+    /** The internal supervisor command. Arguments: DIRECTORY TOPOLOGY MODE DISKS KEPT DORMANT. */
     public static final String SUPERVISOR = "lab-supervisor";
 
     private static final int OK = 0;
@@ -41,13 +41,18 @@ public final class LabCommand {
         try {
             return new LabSupervisor(
                             Path.of(arguments.get(0)),
-                            LabOptions.parse(arguments.subList(2, 5)),
+                            LabOptions.parse(arguments.subList(2, 6)),
                             out)
-                    .run(arguments.get(1), Path.of(System.getProperty(LAUNCHER, "aplomb")));
+                    .run(arguments.get(1), launcher());
         } catch (IOException invalid) {
             err.println(invalid.getMessage());
             return FAILED;
         }
+    }
+
+    /** Returns the program that a lab's machines run as Aplomb. */
+    static Path launcher() {
+        return Path.of(System.getProperty(LAUNCHER, "aplomb"));
     }
 
     /** Runs the subcommand after {@code lab}. */
@@ -83,7 +88,8 @@ public final class LabCommand {
         return new LabOptions(
                 up.has(LabSpec.LOOPBACK) ? IsolationMode.LOOPBACK : IsolationMode.best(),
                 up.has(LabSpec.DISKS),
-                LabOptions.parseKept(up.value(LabSpec.KEEP, "")));
+                LabOptions.parseKept(up.value(LabSpec.KEEP, "")),
+                false);
     }
 
     private static String lab(Arguments command) {

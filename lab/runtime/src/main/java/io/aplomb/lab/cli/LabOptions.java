@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
  *
  * @param disks whether each machine gets its own disk
  * @param kept the parts of a platform file that the lab does not leave out
+ * @param dormant whether only the client boots with the lab, and no port is published
  */
-record LabOptions(IsolationMode mode, boolean disks, Set<LabPart> kept) {
+record LabOptions(IsolationMode mode, boolean disks, Set<LabPart> kept, boolean dormant) {
     /** Parses the value of {@code --keep}, whose keys are separated by commas. */
     static Set<LabPart> parseKept(String keys) throws IOException {
         List<String> known = Arrays.stream(LabPart.values()).map(LabPart::key).toList();
@@ -37,7 +38,8 @@ record LabOptions(IsolationMode mode, boolean disks, Set<LabPart> kept) {
         return new LabOptions(
                 IsolationMode.valueOf(arguments.get(0)),
                 Boolean.parseBoolean(arguments.get(1)),
-                parseKept(arguments.get(2)));
+                parseKept(arguments.get(2)),
+                Boolean.parseBoolean(arguments.get(3)));
     }
 
     /** Returns the options as arguments for the supervisor process. */
@@ -45,6 +47,7 @@ record LabOptions(IsolationMode mode, boolean disks, Set<LabPart> kept) {
         return List.of(
                 mode.name(),
                 Boolean.toString(disks),
-                kept.stream().map(LabPart::key).collect(Collectors.joining(",")));
+                kept.stream().map(LabPart::key).collect(Collectors.joining(",")),
+                Boolean.toString(dormant));
     }
 }

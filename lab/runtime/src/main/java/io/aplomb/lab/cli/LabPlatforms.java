@@ -11,6 +11,7 @@ import io.aplomb.platform.cli.Target;
 import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.node.MachineClient;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -59,6 +60,29 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                                     .localArguments());
             default -> runOn(lab, firstMember(lab, Target.machines(invocation, file)), tokens);
         };
+    }
+
+    /** The execution of a command line at its {@link Target}. */
+    public interface Dispatch {
+        /** Runs the command, and returns its exit code. */
+        int run(Invocation invocation) throws IOException, InterruptedException;
+    }
+
+    /** Runs a command that {@linkplain Invocation#restoresInLab restores backups in a lab}. */
+    public int runOnBackups(Invocation invocation, Dispatch dispatch)
+            throws IOException, InterruptedException {
+        return invocation.has(PlatformSpec.REHEARSE)
+                ? new ReleaseRehearsal(this, LabDirectories.of(environment)).run(invocation)
+                : new StagingRefresh(this).run(invocation, dispatch);
+    }
+
+    /** Returns the client of a node's daemon, or fails if that is not running. */
+    static MachineClient runningNode(Path lab, String node) throws IOException {
+        SocketLabControl control = new SocketLabControl(lab);
+        if (!control.runsDaemon(node)) {
+            throw new IOException("Aplomb is not running on " + node);
+        }
+        return control.cluster(node).local();
     }
 
     private static List<String> running(Path lab) throws IOException {

@@ -57,7 +57,7 @@ final class LabSupervisor {
                         LabControlProtocol.serve(
                                 LabDirectories.socket(directory),
                                 request -> handler.get().apply(request));
-                Lab lab = lab(PlatformTopology.load(topology, options.kept()), settings);
+                Lab lab = lab(load(topology), settings);
                 PublishedPorts ports = PublishedPorts.open(lab);
                 LabConsole console = LabConsole.open(lab, directory);
                 EventJournal journal = journal()) {
@@ -82,6 +82,11 @@ final class LabSupervisor {
         } finally {
             ended.countDown();
         }
+    }
+
+    private Topology load(String name) throws IOException {
+        Topology topology = PlatformTopology.load(name, options.kept());
+        return options.dormant() ? PlatformTopology.dormant(topology) : topology;
     }
 
     private EventJournal journal() {

@@ -100,6 +100,35 @@ public final class PlatformTopology {
                 leftOut(main, kept));
     }
 
+    /** Returns a copy in which only the client boots, and publishes nothing. */
+    static Topology dormant(Topology topology) {
+        return new Topology(
+                topology.name(),
+                topology.about(),
+                topology.domain(),
+                topology.networks(),
+                topology.machines().stream()
+                        .map(
+                                plan ->
+                                        new MachinePlan(
+                                                plan.name(),
+                                                plan.about(),
+                                                plan.addresses(),
+                                                plan.files(),
+                                                plan.aplombAs(),
+                                                plan.services(),
+                                                List.of(),
+                                                plan.name().equals(CLIENT)))
+                        .toList(),
+                topology.hosts(),
+                topology.leftOut());
+    }
+
+    /** Returns the place on this computer of the repository of a lab that keeps the backups. */
+    static Path repository(Path lab) {
+        return new SocketLabControl(lab).sharedDirectory().resolve("backups");
+    }
+
     /** Returns the longest prefix, up to the usual one, that all addresses of a site share. */
     private static int prefixBits(Platform site) {
         IpAddress entry = site.entry().address();

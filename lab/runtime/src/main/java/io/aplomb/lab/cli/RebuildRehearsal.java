@@ -26,7 +26,12 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
     private static final String DEFAULT_LAB = "rebuild";
 
     /** The directory of the copy, within that of the lab. No machine can have this name. */
-    private static final String WORK = "rebuild.d";
+    static final String WORK = "rebuild.d";
+
+    /** The repository in that directory. */
+    static final String REPOSITORY = "repository";
+
+    private static final String KEY = "key";
 
     /** Runs the command, and returns its exit code. The lab stays up. */
     int run(Invocation invocation) throws IOException, InterruptedException {
@@ -49,21 +54,14 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
                             .boot(
                                     source.file().toString(),
                                     name,
-                                    new LabOptions(IsolationMode.best(), false, Set.of()));
+                                    new LabOptions(IsolationMode.best(), false, Set.of(), false));
             if (booted.isEmpty()) {
                 return 1;
             }
             lab = booted.get();
-            platforms.out().println("Copying the backups into the lab");
-            backup.copyTo(
-                    site,
-                    Files.createDirectories(lab.resolve(WORK).resolve("repository")),
-                    lab.resolve(WORK).resolve("key"),
-                    line -> platforms.out().println(Applier.INDENT + line));
+            copy(backup, site, false, lab);
         }
-        int code =
-                platforms.runOn(
-                        lab, site.nodes().getFirst(), arguments(command, lab.resolve(WORK), file));
+        int code = rebuild(lab, site, command, Optional.of(file));
         platforms
                 .out()
                 .printf(
@@ -84,24 +82,48 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
         }
     }
 
-    private static List<String> arguments(Arguments command, Path work, Path file)
+    /** Copies into a lab what the rebuild of a platform, or only of its data, needs. */
+    void copy(PlatformBackup backup, Platform site, boolean dataOnly, Path lab)
+            throws IOException, InterruptedException {
+        platforms.out().println("Copying the backups into the lab");
+        backup.copyTo(
+                site,
+                dataOnly,
+                Files.createDirectories(lab.resolve(WORK).resolve(REPOSITORY)),
+                lab.resolve(WORK).resolve(KEY),
+                line -> platforms.out().println(Applier.INDENT + line));
+    }
+
+    /**
+     * Rebuilds a platform from that copy, and returns the exit code.
+     *
+     * @param file the user's platform file; if there is none, that of the backup is used
+     */
+    int rebuild(Path lab, Platform site, Arguments command, Optional<Path> file)
             throws IOException {
         Path used =
-                Files.exists(file)
-                        ? file
-                        : Files.createDirectory(work.resolve("files")).resolve(file.getFileName());
+                file.filter(Files::exists).isPresent()
+                        ? file.orElseThrow()
+                        : Files.createDirectory(lab.resolve(WORK).resolve("files"))
+                                .resolve(file.orElse(Path.of("platform.yaml")).getFileName());
         List<String> arguments =
                 new ArrayList<>(
                         List.of(
                                 "rebuild",
                                 used.toString(),
-                                PlatformSpec.KEY,
-                                work.resolve("key").toString(),
                                 PlatformSpec.CONFIRM,
                                 Rebuild.CONFIRMATION));
-        if (command.has(PlatformSpec.TIME)) {
-            arguments.addAll(List.of(PlatformSpec.TIME, command.value(PlatformSpec.TIME, "")));
-        }
-        return arguments;
+        arguments.addAll(backupOptions(command, lab));
+        return platforms.runOn(lab, site.nodes().getFirst(), arguments);
+    }
+
+    /** Returns the options with which a command in a lab reads that copy. */
+    static List<String> backupOptions(Arguments command, Path lab) {
+        List<String> options =
+                new ArrayList<>(
+                        List.of(PlatformSpec.KEY, lab.resolve(WORK).resolve(KEY).toString()));
+        command.value(PlatformSpec.TIME)
+                .ifPresent(time -> options.addAll(List.of(PlatformSpec.TIME, time)));
+        return options;
     }
 }

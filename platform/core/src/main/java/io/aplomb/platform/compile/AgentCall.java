@@ -300,6 +300,10 @@ record AgentCall(
                                         machines.getFirst(), task("release", line)));
     }
 
+    Optional<Task> mask() {
+        return application.deployment().mask().map(line -> task("mask", line));
+    }
+
     private Task task(String name, String line) {
         return new Task(application.name(), name, shell(name, line));
     }

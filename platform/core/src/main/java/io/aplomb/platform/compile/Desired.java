@@ -36,6 +36,7 @@ public record Desired(
         List<Background> background,
         List<Build> builds,
         List<PlatformOperation.RunRelease> releases,
+        List<Task> masks,
         List<Definition> alerts,
         Map<String, Map<String, String>> files,
         Map<String, Set<Artifact>> artifacts,
@@ -85,6 +86,7 @@ public record Desired(
                 background.stream().map(Script::compile).map(Background::new).toList(),
                 calls.stream().flatMap(each -> each.builds().stream()).toList(),
                 calls.stream().flatMap(each -> each.release().stream()).toList(),
+                calls.stream().flatMap(each -> each.mask().stream()).toList(),
                 resources.alerts().stream().map(Script::compile).toList(),
                 files(platform, local),
                 artifacts(platform, local),
@@ -134,6 +136,7 @@ public record Desired(
                 releases.stream()
                         .filter(release -> release.task().application().equals(name))
                         .toList(),
+                masks,
                 alerts,
                 files,
                 copies,

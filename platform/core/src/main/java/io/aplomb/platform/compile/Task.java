@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * A command of an application that {@code apply} runs to its end on a machine. Immutable.
  *
- * @param name {@code build} or {@code release}
+ * @param name {@code build}, {@code release} or {@code mask}
  * @param parameters those of {@code aplomb:Process}
  */
 public record Task(String application, String name, Map<String, String> parameters) {

@@ -16,6 +16,18 @@ public record Page(URI url, String host, List<String> others) {
     /** Returns some pages at a site's address; by default the first page of each application. */
     public static List<Page> of(Desired desired, List<String> paths) {
         List<Page> pages = new ArrayList<>();
+        for (Application each : desired.platform().applications()) {
+            String prefix = each.routing().path() + "/";
+            (paths.isEmpty() ? List.of(prefix) : paths)
+                    .stream()
+                            .filter(path -> path.startsWith(prefix))
+                            .forEach(path -> pages.add(of(desired, each, path)));
+        }
+        return pages;
+    }
+
+    /** Returns a page of an application, at a site's address. The path can have a query. */
+    public static Page of(Desired desired, Application application, String path) {
         Platform platform = desired.platform();
         List<String> others =
                 platform.entry().external()
@@ -24,16 +36,7 @@ public record Page(URI url, String host, List<String> others) {
                                 .map(machine -> platform.address(machine).toString())
                                 .toList()
                         : List.of();
-        for (Application each : platform.applications()) {
-            URI first = desired.url(each.routing().path() + "/");
-            String host = each.routing().host().orElse(first.getAuthority());
-            if (paths.isEmpty()) {
-                pages.add(new Page(first, host, others));
-            }
-            paths.stream()
-                    .filter(path -> path.startsWith(each.routing().path() + "/"))
-                    .forEach(path -> pages.add(new Page(desired.url(path), host, others)));
-        }
-        return pages;
+        URI url = desired.url(path);
+        return new Page(url, application.routing().host().orElse(url.getAuthority()), others);
     }
 }

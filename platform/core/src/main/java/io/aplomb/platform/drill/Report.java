@@ -105,12 +105,18 @@ public record Report(
      * @param firstFailure the reason of the first failure, or empty
      */
     public record Requests(
-            long sent,
-            long failed,
-            long slow,
-            long outageMs,
-            long longestMs,
-            String firstFailure) {}
+            long sent, long failed, long slow, long outageMs, long longestMs, String firstFailure) {
+        /** Returns the sum of these requests and later ones. */
+        public Requests plus(Requests later) {
+            return new Requests(
+                    sent + later.sent,
+                    failed + later.failed,
+                    slow + later.slow,
+                    outageMs + later.outageMs,
+                    Math.max(longestMs, later.longestMs),
+                    firstFailure.isEmpty() ? later.firstFailure : firstFailure);
+        }
+    }
 
     /**
      * The measurements of a {@link ServiceCheck}.

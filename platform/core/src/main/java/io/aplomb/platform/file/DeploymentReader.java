@@ -34,6 +34,7 @@ record DeploymentReader(YamlReader yaml, Value application) {
                 application.get("dependencies").map(DeploymentReader::dependencies),
                 application.get("build").map(DeploymentReader::build),
                 application.text("release"),
+                application.text("mask"),
                 application.children("workers").entrySet().stream()
                         .map(each -> worker(each.getKey(), each.getValue()))
                         .toList(),

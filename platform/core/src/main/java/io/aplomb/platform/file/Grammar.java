@@ -352,6 +352,10 @@ final class Grammar {
                             LINE,
                             "A shell command that runs on one machine before a rollout, such as a migration."),
                     optional(
+                            "mask",
+                            LINE,
+                            "A shell command that removes personal data from a copy for a staging platform."),
+                    optional(
                             "workers",
                             new Named(NAME, new Shape.Abbreviated(WORKER)),
                             "Processes that serve no HTTP, by name."),

@@ -114,7 +114,43 @@ record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnos
                 machines.size() == 1
                         ? Optional.of(machines.getFirst().getKeyNode())
                         : Optional.empty();
-        return merge(yaml, inherited(base, "", only), own, 0);
+        return merge(yaml, inherited(withDatabaseName(base), "", only), own, 0);
+    }
+
+    /**
+     * Writes out the default name of a base's database, so that its data fits the other platform.
+     */
+    private static Node withDatabaseName(Node base) {
+        if (!(base instanceof MappingNode root)
+                || !(child(root, "name").orElse(null) instanceof ScalarNode name)
+                || !(child(root, "database").orElse(null) instanceof MappingNode database)
+                || child(database, "name").isPresent()) {
+            return base;
+        }
+        List<NodeTuple> keys = new ArrayList<>(database.getValue());
+        keys.add(
+                new NodeTuple(
+                        scalar("name", name), scalar(name.getValue().replace('-', '_'), name)));
+        return with(
+                root,
+                root.getValue().stream()
+                        .map(
+                                each ->
+                                        text(each.getKeyNode()).equals("database")
+                                                ? new NodeTuple(
+                                                        each.getKeyNode(), with(database, keys))
+                                                : each)
+                        .toList());
+    }
+
+    private static ScalarNode scalar(String text, ScalarNode position) {
+        return new ScalarNode(
+                Tag.STR,
+                true,
+                text,
+                position.getScalarStyle(),
+                position.getStartMark(),
+                position.getEndMark());
     }
 
     private static void requireOwn(YamlReader yaml, Node base, Node own, String key) {

@@ -11,12 +11,14 @@ import java.util.regex.Pattern;
  * @param dependencies the step before the build, whose result several releases share
  * @param build the command that prepares the files on each machine
  * @param release the shell command that runs on one machine before a rollout
+ * @param mask the shell command that removes personal data from a copy for a staging platform
  * @param extensions the PostgreSQL extensions of its database
  */
 public record Deployment(
         Optional<Dependencies> dependencies,
         Optional<BuildCommand> build,
         Optional<String> release,
+        Optional<String> mask,
         List<Worker> workers,
         List<Job> jobs,
         Optional<StaticFiles> staticFiles,
@@ -25,7 +27,15 @@ public record Deployment(
     /** Returns a copy without limits. */
     Deployment unlimited() {
         return new Deployment(
-                dependencies, build, release, workers, jobs, staticFiles, extensions, Limits.NONE);
+                dependencies,
+                build,
+                release,
+                mask,
+                workers,
+                jobs,
+                staticFiles,
+                extensions,
+                Limits.NONE);
     }
 
     /**
@@ -49,6 +59,7 @@ public record Deployment(
                 earlier.dependencies,
                 earlier.build,
                 earlier.release,
+                mask,
                 earlier.workers,
                 earlier.jobs,
                 served,

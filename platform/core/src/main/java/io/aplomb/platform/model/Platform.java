@@ -82,6 +82,16 @@ public record Platform(
                 .toList();
     }
 
+    /** Returns the databases of all applications, or else the platform's own if it has one. */
+    public List<String> databases() {
+        List<String> used =
+                applications.stream()
+                        .flatMap(each -> each.databases().stream())
+                        .distinct()
+                        .toList();
+        return used.isEmpty() ? database.map(Database::name).stream().toList() : used;
+    }
+
     /** Returns whether this is the recovery site. */
     public boolean isRecoverySite() {
         return link.filter(each -> !each.main()).isPresent();

@@ -96,7 +96,11 @@ final class Planner {
                 draft.confirmations,
                 draft.obstacles,
                 draft.notes,
-                partial);
+                partial || isDataOnly());
+    }
+
+    private boolean isDataOnly() {
+        return draft.rebuild.filter(Rebuild::dataOnly).isPresent();
     }
 
     private void changes(List<PlatformOperation> backups) {
@@ -115,6 +119,9 @@ final class Planner {
         files.routeToDatabase();
         deployment.build();
         deployment.release();
+        if (isDataOnly()) {
+            return;
+        }
         deployment.consumers();
         draft.upload(Artifact::isForBackup);
         if (platform.entry().balanced()) {

@@ -14,13 +14,15 @@ import java.util.Set;
  * @param points the state to restore, by job
  * @param secrets the names of the secrets in the backup
  * @param certificate the text of the administrator's own certificate file; empty if there is none
+ * @param dataOnly whether the plan ends after the release commands, so that no application starts
  */
 public record Rebuild(
         Key key,
         long targetMs,
         Map<String, RestorePoint> points,
         Set<String> secrets,
-        String certificate) {
+        String certificate,
+        boolean dataOnly) {
     /** The name of the confirmation that a rebuild needs. */
     public static final String CONFIRMATION = "rebuild";
 

@@ -2,6 +2,7 @@ package io.aplomb.platform.plan;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.api.platform.ServiceOverview.LastRebuild;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.model.LabPart;
@@ -41,6 +42,13 @@ public record RunValue<T>(String name, Function<T, ByteString> encoder, Decoder<
     public static final RunValue<Revisions> REVISIONS =
             new RunValue<>("revisions", RunValue::encode, RunValue::decodeRevisions);
 
+    /** The last time that the platform was built from its backups, if it has been. */
+    public static final RunValue<Optional<LastRebuild>> LAST_REBUILD =
+            new RunValue<>(
+                    "last-rebuild",
+                    last -> last.map(RunValue::encode).orElse(ByteString.EMPTY),
+                    RunValue::decodeLastRebuild);
+
     /** The reader of a stored form. */
     public interface Decoder<T> {
         /** Returns the value. */
@@ -69,6 +77,29 @@ public record RunValue<T>(String name, Function<T, ByteString> encoder, Decoder<
                                 it.getAuthor(),
                                 it.getStartMs(),
                                 it.getRenewals()));
+    }
+
+    private static ByteString encode(LastRebuild it) {
+        return RunProto.LastRebuild.newBuilder()
+                .setEndMs(it.endMs())
+                .setDurationMs(it.durationMs())
+                .setSizeBytes(it.sizeBytes())
+                .setInLab(it.inLab())
+                .build()
+                .toByteString();
+    }
+
+    private static Optional<LastRebuild> decodeLastRebuild(ByteString bytes)
+            throws InvalidProtocolBufferException {
+        RunProto.LastRebuild it = RunProto.LastRebuild.parseFrom(bytes);
+        return bytes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new LastRebuild(
+                                it.getEndMs(),
+                                it.getDurationMs(),
+                                it.getSizeBytes(),
+                                it.getInLab()));
     }
 
     private static ByteString encode(Rollback it) {

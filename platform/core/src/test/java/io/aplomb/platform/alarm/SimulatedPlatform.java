@@ -120,7 +120,8 @@ final class SimulatedPlatform {
                         maintained,
                         List.of(),
                         excluded,
-                        entryFaults);
+                        entryFaults,
+                        null);
         return new PlatformSnapshot(
                 nowMs,
                 "shop",

@@ -67,7 +67,7 @@ class InheritanceTest {
                     command: "./server --name 'a: b' # c"
                     host: staging.example.org
                     environment: {MODE: staging, MAIL: smtp.example.org, EMPTY: "", LEVEL: 010}
-                database: {engine: postgresql, on: stage1, settings: {work_mem: 8MB}}
+                database: {engine: postgresql, on: stage1, name: shop, settings: {work_mem: 8MB}}
                 """;
         assertThat(PlatformReader.read("", written, _ -> true, diagnostics))
                 .contains(result.contents());

@@ -6,6 +6,7 @@ import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
@@ -65,12 +66,35 @@ public final class Applier {
      * @param overwrite the data directories, as {@code NODE:DIRECTORY}, that a replica may replace
      * @param rollBack whether the steps are undone if one fails
      * @param inLab whether this is a lab, in which missing secrets are generated
+     * @param observer surrounds each change of the plan
      */
     public record Options(
             Predicate<Plan.Confirmation> consent,
             List<String> overwrite,
             boolean rollBack,
-            boolean inLab) {}
+            boolean inLab,
+            StepObserver observer) {
+        /** Creates the choices of a run that nothing observes. */
+        public Options(
+                Predicate<Plan.Confirmation> consent,
+                List<String> overwrite,
+                boolean rollBack,
+                boolean inLab) {
+            this(consent, overwrite, rollBack, inLab, (step, work) -> work.run(step));
+        }
+    }
+
+    /** The execution of one step. */
+    public interface StepWork {
+        /** Runs the step, and fails if it does. */
+        void run(Step step) throws IOException, InterruptedException;
+    }
+
+    /** The observer of a run's changes. Steps that overlap call it from several threads. */
+    public interface StepObserver {
+        /** Calls the work once. The step has not ended until this returns. */
+        void around(Step step, StepWork work) throws IOException, InterruptedException;
+    }
 
     /**
      * Prepares a run.
@@ -204,6 +228,25 @@ public final class Applier {
     public void rebuild(Rebuild backups) throws IOException, InterruptedException {
         rebuild = Optional.of(backups);
         apply();
+    }
+
+    /**
+     * Gives clean machines the data of some backups, and runs the release commands and then the
+     * masking commands. The rebuild must be {@linkplain Rebuild#dataOnly only of the data}.
+     */
+    public void restoreMasked(Rebuild backups) throws IOException, InterruptedException {
+        rebuild(backups);
+        for (Task mask : desired.masks()) {
+            out.accept("Masking the data of " + mask.application());
+            new TaskRunner(cluster, line -> out.accept(INDENT + line))
+                    .release(
+                            desired.platform()
+                                    .application(mask.application())
+                                    .orElseThrow()
+                                    .on()
+                                    .getFirst(),
+                            mask);
+        }
     }
 
     private void confirm(Plan plan) throws IOException {

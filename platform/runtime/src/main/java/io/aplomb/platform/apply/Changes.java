@@ -59,10 +59,13 @@ record Changes(
                             RunValue.ROLLBACK,
                             known -> known.with(step, new Undo.Impossible(false), before));
         }
+        StepRunner runner = runner(false);
         int begun = 0;
         boolean reversible = !rebuilding;
         try (RunningSteps running =
-                new RunningSteps(cluster.concurrentSteps(), runner(false)::run)) {
+                new RunningSteps(
+                        cluster.concurrentSteps(),
+                        step -> options.observer().around(step, runner::run))) {
             for (Step step : steps) {
                 running.awaitTurn(step);
                 out.accept("[%d/%d] %s".formatted(++begun, steps.size(), step.description()));

@@ -16,19 +16,14 @@ import java.util.concurrent.Future;
  */
 final class RunningSteps implements AutoCloseable {
     private final int limit;
-    private final Work work;
+    private final Applier.StepWork work;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CompletionService<Step> ended = new ExecutorCompletionService<>(threads);
     private final List<Running> running = new ArrayList<>();
 
     private record Running(Step step, Future<Step> result) {}
 
-    /** The execution of one step. */
-    interface Work {
-        void run(Step step) throws IOException, InterruptedException;
-    }
-
-    RunningSteps(int limit, Work work) {
+    RunningSteps(int limit, Applier.StepWork work) {
         this.limit = limit;
         this.work = work;
     }

@@ -343,7 +343,8 @@ public record Source(
         return Desired.of(site, new LocalFiles(artifacts, texts(site)));
     }
 
-    Artifact bundleArtifact() throws IOException {
+    /** Returns the copy of the {@link #bundle} that the backups get. */
+    public Artifact bundleArtifact() throws IOException {
         return new Artifact(
                 Artifact.PLATFORM_FILE,
                 Account.ROOT.name(),

@@ -87,6 +87,7 @@ record FileTransfer(
                 files.addAll(option(line, PlatformSpec.JSON, Use.WRITTEN));
                 files.addAll(option(line, PlatformSpec.HTML, Use.WRITTEN));
             }
+            case "apply" -> files.addAll(option(line, PlatformSpec.DATA, Use.READ));
             case "rebuild" -> files.addAll(option(line, PlatformSpec.KEY, Use.READ));
             case "app" -> files.addAll(option(line, AppSpec.PAGE, Use.READ));
             case "db" -> {
@@ -138,6 +139,11 @@ record FileTransfer(
     /** Fails unless a file can be created, and does not exist. */
     static void checkNew(Path path) throws IOException {
         check(path, Use.CREATED);
+    }
+
+    /** Fails unless a file can be written. */
+    static void checkWritable(Path path) throws IOException {
+        check(path, Use.WRITTEN);
     }
 
     private static void check(Path path, Use use) throws IOException {

@@ -192,7 +192,18 @@ public record Invocation(
         return Arguments.asksForHelp(tokens);
     }
 
-    boolean has(String option) {
+    /**
+     * Returns whether it is a rehearsal or a refresh that has yet to restore the backups in a lab.
+     */
+    public boolean restoresInLab() {
+        return command().equals("apply")
+                && (has(PlatformSpec.REHEARSE) || has(PlatformSpec.REFRESH))
+                && !has(PlatformSpec.LAB_DIRECTORY)
+                && !has(PlatformSpec.DATA);
+    }
+
+    /** Returns whether the command line has an option, before any {@code --}. */
+    public boolean has(String option) {
         return indexOf(tokens, option) >= 0;
     }
 

@@ -124,8 +124,12 @@ public final class PlatformBackup implements AutoCloseable {
                                                 .formatted(job, when)));
     }
 
-    /** Returns the state to restore of each part that a platform has, by job. */
-    private Map<String, RestorePoint> points(Platform site) throws IOException {
+    /**
+     * Returns the state to restore of each part that a platform has, by job.
+     *
+     * @param dataOnly whether it is for a staging platform, which must not get queued tasks
+     */
+    private Map<String, RestorePoint> points(Platform site, boolean dataOnly) throws IOException {
         Map<String, RestorePoint> points = new TreeMap<>();
         points.put(DataOperations.STATE_JOB, point(DataOperations.STATE_JOB));
         if (site.database().isPresent()) {
@@ -138,7 +142,7 @@ public final class PlatformBackup implements AutoCloseable {
             }
             points.put(DataOperations.DATABASE_JOB, database);
         }
-        for (Valkey valkey : site.valkeys()) {
+        for (Valkey valkey : dataOnly ? List.<Valkey>of() : site.valkeys()) {
             points.put(valkey.set(), point(valkey.set()));
         }
         if (site.files().isPresent()) {
@@ -147,8 +151,33 @@ public final class PlatformBackup implements AutoCloseable {
         return points;
     }
 
-    /** Returns what a plan needs to rebuild a platform. */
-    Rebuild rebuild(Platform site) throws IOException, InterruptedException {
+    /** Returns the backups from which a platform would be rebuilt, without those of its log. */
+    public List<String> snapshots(Platform site) throws IOException {
+        return points(site, false).values().stream()
+                .map(point -> point.backup().snapshot())
+                .toList();
+    }
+
+    /** Returns the size of the data in those backups. */
+    public long sizeBytes(Platform site) throws IOException {
+        return points(site, false).values().stream()
+                .mapToLong(point -> point.backup().sizeBytes())
+                .sum();
+    }
+
+    /** Returns the time up to which a platform's database would be restored, or else its files. */
+    public long dataAsOfMs(Platform site) throws IOException {
+        String otherwise =
+                site.files().isPresent() ? DataOperations.FILES_JOB : DataOperations.STATE_JOB;
+        return point(site.database().isPresent() ? DataOperations.DATABASE_JOB : otherwise)
+                .untilMs();
+    }
+
+    /**
+     * Returns what a plan needs to rebuild a platform, or {@linkplain Rebuild#dataOnly only its
+     * data}.
+     */
+    Rebuild rebuild(Platform site, boolean dataOnly) throws IOException, InterruptedException {
         Backup state = point(DataOperations.STATE_JOB).backup();
         return new Rebuild(
                 new Rebuild.Key(
@@ -157,9 +186,15 @@ public final class PlatformBackup implements AutoCloseable {
                         repository.credentials(),
                         repository.knownHosts()),
                 targetMs.orElse(0),
-                points(site),
+                points(site, dataOnly),
                 contents.secrets(state),
-                contents.includedFile(state));
+                contents.includedFile(state),
+                dataOnly);
+    }
+
+    /** Returns the platform file of the backup. */
+    public Source source() {
+        return source;
     }
 
     /**
@@ -242,12 +277,13 @@ public final class PlatformBackup implements AutoCloseable {
      *
      * @param directory a private directory, for the repository
      */
-    public void copyTo(Platform site, Path directory, Path key, Consumer<String> progress)
+    public void copyTo(
+            Platform site, boolean dataOnly, Path directory, Path key, Consumer<String> progress)
             throws IOException, InterruptedException {
         Repository copy =
                 new Repository(
                         repository.name(), directory.toString(), repository.password(), "", "");
-        contents.copy(points(site).values(), open(copy), directory, progress);
+        contents.copy(points(site, dataOnly).values(), open(copy), directory, progress);
         AtomicFile.writeSecret(key, Json.write(copy).getBytes(StandardCharsets.UTF_8));
     }
 

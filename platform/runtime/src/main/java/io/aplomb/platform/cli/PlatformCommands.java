@@ -64,9 +64,9 @@ public record PlatformCommands(
             return switch (command.command().getFirst()) {
                 case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);
-                case "apply" -> apply(command, Set.of());
+                case "apply" -> apply(command);
                 case "app" -> new AppCommands(cluster(), environment, in, out, err).run(command);
-                case "machine" -> apply(command, Set.copyOf(command.operands()));
+                case "machine" -> apply(source(command), command, Set.copyOf(command.operands()));
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
                 default -> drill(command);
@@ -210,13 +210,37 @@ public record PlatformCommands(
         return OK;
     }
 
-    private int apply(Arguments command, Set<String> replaced)
-            throws IOException, InterruptedException {
+    /** The lab runs a rehearsal or a refresh, and calls this for the parts that need a node. */
+    private int apply(Arguments command) throws IOException, InterruptedException {
+        PlatformSpec.checkApply(command);
+        Optional<Path> lab = command.value(PlatformSpec.LAB_DIRECTORY).map(Path::of);
+        Optional<Path> data = command.value(PlatformSpec.DATA).map(Path::of);
+        if (lab.isEmpty() && data.isEmpty()) {
+            return apply(source(command), command, Set.of());
+        } else if (lab.isPresent() && !isInLab()) {
+            throw new IOException(PlatformSpec.LAB_DIRECTORY + " is only for the machines of a lab");
+        }
         Source source = source(command);
-        Platform site = requireOwnSite(source);
-        warn(source, err);
+        if (data.isEmpty()) {
+            RehearsalCommand.perform(lab.orElseThrow(), cluster(), source, out);
+            return OK;
+        }
+        StagingData staging = new StagingData(cluster(), requireOwnSite(source), out);
+        if (lab.isPresent()) {
+            staging.export(command, source, data.get());
+        } else {
+            int _ = apply(source, command, Set.of());
+            staging.load(data.get(), command.list(PlatformSpec.CONFIRM));
+        }
+        return OK;
+    }
+
+    private int apply(Source read, Arguments command, Set<String> replaced)
+            throws IOException, InterruptedException {
+        Platform site = requireOwnSite(read);
+        warn(read, err);
         requireDaemon(environment);
-        source = source.on(cluster(), site);
+        Source source = read.on(cluster(), site);
         new Applier(cluster(), source, compile(source, site), options(command), out::println)
                 .withCommits(Commits.of(source, environment))
                 .replace(replaced);
@@ -238,11 +262,7 @@ public record PlatformCommands(
 
     static Applier.Options options(Arguments command) {
         return new Applier.Options(
-                each ->
-                        isConfirmed(
-                                command.list(PlatformSpec.CONFIRM),
-                                each.name(),
-                                "With this change, " + each.consequence() + "."),
+                each -> PlatformSpec.isConfirmed(command, each),
                 command.list(PlatformSpec.CONFIRM),
                 !command.has(PlatformSpec.NO_ROLLBACK),
                 isInLab());
@@ -339,7 +359,7 @@ public record PlatformCommands(
         return new Drill(cluster, compile(source, site), out::println);
     }
 
-    private static Optional<Duration> limit(Arguments command) throws IOException {
+    static Optional<Duration> limit(Arguments command) throws IOException {
         Optional<String> seconds = command.value(PlatformSpec.LIMIT);
         if (seconds.isPresent() && !seconds.get().matches("[1-9]\\d{0,3}")) {
             throw new IOException(

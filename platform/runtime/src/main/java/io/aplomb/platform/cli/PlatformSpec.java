@@ -1,12 +1,17 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.base.Suggestions;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.CommandTable;
 import io.aplomb.base.command.UsageException;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.model.LabPart;
+import io.aplomb.platform.plan.Plan;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The names of the platform commands and of their options. */
 public final class PlatformSpec {
@@ -26,6 +31,24 @@ public final class PlatformSpec {
     /** The option that accepts a consequence. */
     public static final String CONFIRM = "--confirm";
 
+    /** The option that names the repository of the backups. */
+    public static final String FROM = "--from";
+
+    /** The option of a command that is not to contact the machines. */
+    public static final String OFFLINE = "--offline";
+
+    /** The option that applies a file in a lab, on the data of the backups. */
+    public static final String REHEARSE = "--rehearse";
+
+    /** The option that gives a staging platform the masked data of another's backups. */
+    public static final String REFRESH = "--refresh";
+
+    /** The option of a rehearsal or a refresh that names what its lab keeps. */
+    public static final String KEEP = "--keep";
+
+    /** The internal option that names the archive of a refresh. */
+    public static final String DATA = "--data";
+
     /** The internal option that names the copy of the files that {@code ssh} has brought. */
     static final String BUNDLE = "--bundle";
 
@@ -35,11 +58,9 @@ public final class PlatformSpec {
     static final String CALL = "--call";
 
     static final String DEFAULT_FILE = "platform.yaml";
-    static final String OFFLINE = "--offline";
     static final String TEMPLATE = "--template";
     static final String SCHEMA = "--schema";
     static final String SHOW = "--show";
-    static final String FROM = "--from";
     static final String NO_ROLLBACK = "--no-rollback";
     static final String ONLY = "--only";
     static final String SKIP = "--skip";
@@ -83,11 +104,67 @@ public final class PlatformSpec {
                     CommandTable.get(invocation.command()).parse(tokens.subList(1, tokens.size()));
             if (command.name().equals("rebuild")) {
                 String _ = key(command);
+            } else if (command.name().equals("apply")) {
+                checkApply(command);
             }
             return command;
         } catch (UsageException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }
+    }
+
+    /** Refuses the options of a rehearsal without it, since the command would change production. */
+    static void checkApply(Arguments command) throws IOException {
+        boolean rehearse = command.has(REHEARSE);
+        boolean refresh = command.has(REFRESH);
+        if (rehearse && refresh) {
+            throw new IOException("--rehearse and --refresh exclude each other; remove one");
+        } else if ((rehearse || refresh) && !command.has(LAB_DIRECTORY)) {
+            String _ = key(command);
+        }
+        for (String option : List.of(PAGE, LIMIT, JSON, OFFLINE)) {
+            if (command.has(option) && !rehearse) {
+                throw new IOException(option + " needs --rehearse");
+            }
+        }
+        for (String option : List.of(KEY, FROM, TIME, KEEP)) {
+            if (command.has(option) && !rehearse && !refresh) {
+                throw new IOException(option + " needs --rehearse or --refresh");
+            }
+        }
+        if (rehearse && command.has(NO_ROLLBACK)) {
+            throw new IOException("a rehearsal includes the rollback; remove " + NO_ROLLBACK);
+        }
+    }
+
+    /**
+     * Returns the parts that the lab of a rehearsal or a refresh keeps.
+     *
+     * @param others the further values that the option may have
+     */
+    public static Set<LabPart> keptParts(Arguments command, String... others) throws IOException {
+        List<String> known = new ArrayList<>(List.of(others));
+        known.add(LabPart.NETWORK.key());
+        for (String part : command.list(KEEP)) {
+            if (!known.contains(part)) {
+                throw new IOException(
+                        "this command cannot keep '%s'; %s"
+                                .formatted(part, Suggestions.advice(part, known)));
+            }
+        }
+        return command.list(KEEP).contains(LabPart.NETWORK.key())
+                ? Set.of(LabPart.NETWORK)
+                : Set.of();
+    }
+
+    /**
+     * Returns whether a command line accepts a consequence, or else the user does at the terminal.
+     */
+    public static boolean isConfirmed(Arguments command, Plan.Confirmation confirmation) {
+        return PlatformCommands.isConfirmed(
+                command.list(CONFIRM),
+                confirmation.name(),
+                "With this change, " + confirmation.consequence() + ".");
     }
 
     /** Returns the file of the key that a rebuild requires. */

@@ -1,5 +1,6 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.api.platform.ServiceOverview.LastRebuild;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.DaemonCluster;
@@ -8,12 +9,14 @@ import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Rebuild;
+import io.aplomb.platform.plan.RunValue;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** The command {@code aplomb rebuild}, on one of the new machines. */
 record RebuildCommand(DaemonCluster cluster, PrintStream out) {
@@ -38,7 +41,12 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                             PlatformCommands.compile(source, site),
                             PlatformCommands.options(command),
                             out::println)
-                    .rebuild(backup.rebuild(site));
+                    .rebuild(backup.rebuild(site, false));
+            long endMs = System.currentTimeMillis();
+            Optional<LastRebuild> last =
+                    Optional.of(
+                            new LastRebuild(endMs, endMs - startMs, backup.sizeBytes(site), false));
+            var _ = cluster.local().update(RunValue.LAST_REBUILD, known -> known.or(() -> last));
         }
         out.printf(
                 "Rebuilt %s in %s.%n",

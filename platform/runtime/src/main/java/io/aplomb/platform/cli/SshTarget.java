@@ -172,7 +172,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         }
     }
 
-    private static MachineClient client(Ssh ssh) {
+    static MachineClient client(Ssh ssh) {
         String script = "cd /; echo; aplomb maintain %s \"$1\"".formatted(PlatformSpec.CALL);
         return new MachineClient(
                 (_, call) -> {

@@ -29,7 +29,10 @@ public enum Target {
     SSH,
 
     /** A machine of a lab. */
-    LAB;
+    LAB,
+
+    /** A lab that the command makes from the backups. */
+    TEMPORARY_LAB;
 
     /**
      * Returns the target of a command line.
@@ -41,6 +44,8 @@ public enum Target {
             throws IOException {
         if (invocation.asksForHelp() || lacksSubcommand(invocation)) {
             return HERE;
+        } else if (invocation.restoresInLab()) {
+            return TEMPORARY_LAB;
         } else if (invocation.isUpgrade()) {
             if (invocation.lab().isPresent()) {
                 throw new IOException(

@@ -17,6 +17,7 @@ import io.aplomb.platform.entry.EntryReports;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.ApplicationOverview;
 import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -96,7 +97,17 @@ public final class StatusService implements DaemonService {
                 maintainedMachine,
                 List.of(),
                 Map.of(),
-                EntryReports.in(state).faults());
+                EntryReports.in(state).faults(),
+                lastRebuild(state).orElse(null));
+    }
+
+    private static Optional<ServiceOverview.LastRebuild> lastRebuild(ClusterState state) {
+        try {
+            return JournalStore.read(state, RunValue.LAST_REBUILD);
+        } catch (IOException damaged) {
+            LOG.debug("cannot read the last rebuild: {}", damaged.getMessage());
+            return Optional.empty();
+        }
     }
 
     private static String[] log(DaemonContext daemon, ApplicationQueries.LogRequest request)

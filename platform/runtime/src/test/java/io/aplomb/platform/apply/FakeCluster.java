@@ -431,7 +431,8 @@ final class FakeCluster implements Cluster {
                 "",
                 List.of(),
                 Map.of(),
-                Map.of());
+                Map.of(),
+                null);
     }
 
     ResourceStatus status(Instance instance) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
@@ -90,7 +91,8 @@ class RebuildTest {
                 targetMs,
                 points,
                 Set.of("database-password"),
-                certificate);
+                certificate,
+                false);
     }
 
     private void rebuild(String yaml) throws Exception {
@@ -137,6 +139,21 @@ class RebuildTest {
         assertThat(printed)
                 .contains(Applier.INDENT + "restore the database as of 2026-12-24T02:00:00Z");
         assertConverged(FILE);
+    }
+
+    @Test
+    void copyForStaging_isMigratedAndMasked_andNoApplicationStarts() throws Exception {
+        Rebuild all = backups(0, "");
+        String yaml =
+                FakePlatform.FILE.replace("./server", "./server, release: ./migrate, mask: ./mask");
+
+        applier(yaml)
+                .restoreMasked(new Rebuild(all.key(), 0, all.points(), all.secrets(), "", true));
+
+        assertThat(cluster.log)
+                .containsSubsequence(
+                        "restore database", "restore files", "run web.release", "run web.mask");
+        assertThat(Instance.all(new Observer(cluster).cib())).isEmpty();
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests what one application of a platform, and a client, can get at. The same lab then runs the
- * {@link LaptopSteps}, and is maintained, lost and rebuilt.
+ * {@link LaptopSteps} and the {@link RehearsalSteps}, and is maintained, lost and rebuilt.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -79,6 +79,12 @@ class ApplicationSeparationTest {
 
     @Test
     @Order(3)
+    void backups_serveForARehearsalAndForStaging() throws Exception {
+        new RehearsalSteps(lab, platform).run();
+    }
+
+    @Test
+    @Order(4)
     void maintain_runsItsCommandOnEachMachine() throws Exception {
         String maintain = "aplomb maintain -- sh -c \"hostname >>$PWD/patched\"";
         assertThat(lab.must(lab.on("n1", maintain))).contains("Maintained 3 machines");
@@ -95,7 +101,7 @@ class ApplicationSeparationTest {
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void allMachinesLost_rebuildRestoresTheDatabaseTheFilesAndTheSecrets() throws Exception {
         platform.as(
                 "payroll",
@@ -134,6 +140,8 @@ class ApplicationSeparationTest {
                                         "n1",
                                         "mkdir new; cd new; aplomb rebuild --key ../key --confirm rebuild")))
                 .contains("Reading the backups in " + REPOSITORY, "Rebuilt separation in");
+        assertThat(lab.must("aplomb status --lab || test $? = 1"))
+                .containsPattern("rebuild: +done");
         assertThat(
                         platform.as(
                                 "payroll",
@@ -143,7 +151,7 @@ class ApplicationSeparationTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void passwordChangedByHand_isReportedByDbStatus() throws Exception {
         platform.checkChangedPassword(PSQL, "ALTER ROLE payroll PASSWORD 'other'");
     }

@@ -52,7 +52,7 @@ record LaptopSteps(PlatformLab lab, Path directory) {
         checkDatabaseGuide();
     }
 
-    private String onLaptop(String script) throws Exception {
+    String onLaptop(String script) throws Exception {
         Path file = Files.createTempFile(directory, "laptop", ".sh");
         Files.writeString(file, "cd %1$s; PATH=%1$s/ssh:$PATH\n%2$s".formatted(directory, script));
         return "aplomb lab exec client sh " + file;

@@ -1,19 +1,17 @@
 package io.aplomb.platform.drill.run;
 
-import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.drill.Tenures;
 import io.aplomb.platform.drill.Workload;
 import io.aplomb.platform.drill.WriteLedger;
 import io.aplomb.platform.model.Database;
 import java.io.IOException;
+import java.io.Writer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,11 +19,6 @@ import org.slf4j.LoggerFactory;
 /** The clients of one {@link Workload} in the applications' database. */
 final class DrillTable implements DrillData {
     private static final Logger LOG = LoggerFactory.getLogger(DrillTable.class);
-
-    /** Longer than a commit waits for a silent replica. */
-    private static final int TIMEOUT_S = 15;
-
-    private static final int CONNECT_TIMEOUT_S = 2;
 
     private final WriteLedger ledger = new WriteLedger();
     private final Tenures writers = new Tenures();
@@ -88,24 +81,11 @@ final class DrillTable implements DrillData {
     }
 
     private Connection connect(DrillSite site, String server) throws SQLException {
-        Properties login = new Properties();
-        login.setProperty("user", database.name());
-        login.setProperty("password", password);
-        int unit = isPostgresql() ? 1 : 1000;
-        login.setProperty("connectTimeout", Integer.toString(CONNECT_TIMEOUT_S * unit));
-        login.setProperty("socketTimeout", Integer.toString(TIMEOUT_S * unit));
-        IpAddress address = site.platform().address(server);
-        String place =
-                "//%s:%d/%s"
-                        .formatted(
-                                address.v6() ? "[" + address + "]" : address,
-                                database.port(),
-                                database.name());
-        return Objects.requireNonNull(
-                isPostgresql()
-                        ? new org.postgresql.Driver().connect("jdbc:postgresql:" + place, login)
-                        : new org.mariadb.jdbc.Driver()
-                                .connect("jdbc:mariadb:" + place + "?sslMode=trust", login));
+        return JdbcConnections.open(
+                database.engine(),
+                site.platform().address(server).toString(),
+                database.port(),
+                new JdbcConnections.Owner(database.name(), database.name(), password));
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.net.Socket;
 import java.nio.channels.DatagramChannel;
 import java.security.GeneralSecurityException;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -69,6 +70,7 @@ public final class RequestLoad implements AutoCloseable {
     private final Set<Request> inProgress = new HashSet<>();
     private final FailurePeriods outages = new FailurePeriods();
     private final FailurePeriods unserved = new FailurePeriods();
+    private final Set<String> failedPaths = new LinkedHashSet<>();
     private List<Page> pages;
     private long begun;
     private long dueNs = System.nanoTime();
@@ -95,6 +97,11 @@ public final class RequestLoad implements AutoCloseable {
         var _ = timer.scheduleWithFixedDelay(this::send, 0, intervalMs(), TimeUnit.MILLISECONDS);
     }
 
+    /** Starts steady clients, which send nothing if there is no page. */
+    public static RequestLoad steady(List<Page> pages) {
+        return new RequestLoad(pages, true);
+    }
+
     private long intervalMs() {
         return isSteady ? STEADY_INTERVAL_MS : INTERVAL_MS;
     }
@@ -110,7 +117,7 @@ public final class RequestLoad implements AutoCloseable {
      */
     private synchronized void send() {
         long nowNs = System.nanoTime();
-        if (isSteady || limit.admits(nowNs)) {
+        if (!pages.isEmpty() && (isSteady || limit.admits(nowNs))) {
             Page page = pages.get((int) (begun++ % pages.size()));
             Request request = new Request(page, outages.begin(dueNs), unserved.begin(dueNs), nowNs);
             dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs());
@@ -164,17 +171,34 @@ public final class RequestLoad implements AutoCloseable {
         }
     }
 
-    /** Sends the request, and closes the socket. The cookie makes the request bypass a cache. */
+    /**
+     * Requests a page, and returns its status.
+     *
+     * @throws IOException if there is no complete response in 15 s
+     */
+    public static int status(Page page) throws IOException {
+        return status(connect(page), page);
+    }
+
     private static Optional<String> exchange(Socket plain, Page page) {
+        try {
+            int status = status(plain, page);
+            return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
+        } catch (IOException failure) {
+            return Optional.of(SystemError.reason(failure));
+        }
+    }
+
+    /** Sends the request, and closes the socket. The cookie makes the request bypass a cache. */
+    private static int status(Socket plain, Page page) throws IOException {
         String request =
                 "GET %s HTTP/1.1\r\nHost: %s\r\nCookie: aplomb-drill=1\r\n%s\r\nConnection: close\r\n\r\n"
                         .formatted(Instance.target(page.url()), page.host(), USER_AGENT);
         try (plain;
                 Socket socket = isEncrypted(page) ? encrypted(plain, page.host()) : plain) {
-            int status = HttpProbe.fetchBody(socket, request).status();
-            return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
-        } catch (IOException | GeneralSecurityException failure) {
-            return Optional.of(SystemError.reason(failure));
+            return HttpProbe.fetchBody(socket, request).status();
+        } catch (GeneralSecurityException failure) {
+            throw new IOException(SystemError.reason(failure), failure);
         }
     }
 
@@ -271,6 +295,7 @@ public final class RequestLoad implements AutoCloseable {
         if (failure.isPresent() && failed++ == 0) {
             firstFailure = failure.get();
         }
+        failure.ifPresent(_ -> failedPaths.add(request.page().url().getRawPath()));
         outages.end(request.inOutages(), nowNs, failure.isEmpty() && !isSlow);
         unserved.end(request.inUnserved(), nowNs, failure.isEmpty() && !isLate(request, nowNs));
     }
@@ -294,6 +319,11 @@ public final class RequestLoad implements AutoCloseable {
         long sinceMs = SystemClock.nowMs() - ServiceCheck.STABLE_MS;
         return failures().stream().allMatch(each -> each.toMs() <= sinceMs)
                 && inProgress.stream().noneMatch(each -> isLate(each, nowNs));
+    }
+
+    /** Returns the paths of the requests that have failed, in the order of their first failures. */
+    public synchronized List<String> failedPaths() {
+        return List.copyOf(failedPaths);
     }
 
     /** Ends the clients, and returns their measurements. */

@@ -1,0 +1,60 @@
+package io.aplomb.platform.rehearsal;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The changes of a schema that can break the former version where no page shows it. Immutable.
+ *
+ * @param removed the tables, and the columns of the other tables, that are gone
+ * @param required the new columns of former tables without which an insert fails
+ */
+public record SchemaChange(List<String> removed, List<String> required) {
+    /** Copies the lists. */
+    public SchemaChange {
+        removed = List.copyOf(removed);
+        required = List.copyOf(required);
+    }
+
+    /**
+     * A column of a table or of a view.
+     *
+     * @param required whether it refuses NULL, and gets no value from a default, from an expression
+     *     or possibly from a trigger
+     */
+    public record Column(String table, String name, boolean required) {
+        private String id() {
+            return table + "." + name;
+        }
+    }
+
+    /** Compares two schemas. */
+    public static SchemaChange of(Collection<Column> before, Collection<Column> after) {
+        Set<String> formerTables = before.stream().map(Column::table).collect(Collectors.toSet());
+        Set<String> formerColumns = before.stream().map(Column::id).collect(Collectors.toSet());
+        Set<String> tables = new HashSet<>();
+        Set<String> columns = new HashSet<>();
+        List<String> required = new ArrayList<>();
+        for (Column column : after) {
+            tables.add(column.table());
+            columns.add(column.id());
+            if (column.required()
+                    && formerTables.contains(column.table())
+                    && !formerColumns.contains(column.id())) {
+                required.add(column.id());
+            }
+        }
+        Set<String> removed = new TreeSet<>();
+        for (Column column : before) {
+            if (!columns.contains(column.id())) {
+                removed.add(tables.contains(column.table()) ? column.id() : column.table());
+            }
+        }
+        return new SchemaChange(List.copyOf(removed), required.stream().sorted().toList());
+    }
+}
