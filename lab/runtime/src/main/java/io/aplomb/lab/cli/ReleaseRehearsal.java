@@ -41,7 +41,7 @@ record ReleaseRehearsal(LabPlatforms platforms, LabDirectories labs) {
             Set<LabPart> parts = PlatformSpec.keptParts(command, DATA);
             RehearsalReport.Restore restore;
             Production production;
- String node;
+            String node;
             try (PlatformBackup backup = PlatformBackup.open(command, LAB, platforms.out())) {
                 Platform former = backup.source().contents().main();
                 Path topology = topology(backup.source(), source);
@@ -55,7 +55,7 @@ record ReleaseRehearsal(LabPlatforms platforms, LabDirectories labs) {
                 restore =
                         restore(lab, backup, command, Source.describe(topology.toString()).main());
                 node = node(former, next);
- rehearsal.request(lab.directory(), logged);
+                rehearsal.request(lab.directory(), logged);
             }
             if (!restore.kept()) {
                 production.record(
@@ -190,7 +190,8 @@ record ReleaseRehearsal(LabPlatforms platforms, LabDirectories labs) {
         return restore;
     }
 
-    private Measurements measure(TemporaryLab lab, String node, Invocation typed) throws IOException {
+    private Measurements measure(TemporaryLab lab, String node, Invocation typed)
+            throws IOException {
         List<String> arguments =
                 List.of(
                         "apply",

@@ -277,6 +277,8 @@ public record RehearsalReport(
     }
 
     private static String seconds(long durationMs) {
-        return String.format(Locale.ROOT, "%.1f s", durationMs / 1000.0);
+        return durationMs < 100
+                ? "under 0.1 s"
+                : String.format(Locale.ROOT, "%.1f s", durationMs / 1000.0);
     }
 }

@@ -218,7 +218,8 @@ public record PlatformCommands(
         if (lab.isEmpty() && data.isEmpty()) {
             return apply(source(command), command, Set.of());
         } else if (lab.isPresent() && !isInLab()) {
-            throw new IOException(PlatformSpec.LAB_DIRECTORY + " is only for the machines of a lab");
+            throw new IOException(
+                    PlatformSpec.LAB_DIRECTORY + " is only for the machines of a lab");
         }
         Source source = source(command);
         if (data.isEmpty()) {

@@ -1,10 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.base.command.Arguments;
-import io.aplomb.host.events.EventJournal;
-import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.Json;
-import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.drill.ServiceCheck;
@@ -23,8 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The options and the report of {@code aplomb apply --rehearse}, and its part on a node of the
- * lab. The two processes exchange files in the lab's directory. Immutable.
+ * The options and the report of {@code aplomb apply --rehearse}, and its part on a node of the lab.
+ * The two processes exchange files in the lab's directory. Immutable.
  *
  * @param named the pages that the user has named
  * @param json the file for the report
@@ -72,10 +69,14 @@ public record RehearsalCommand(List<String> named, Duration lockLimit, Optional<
     /** Does that work, on the node. */
     static void perform(Path lab, DaemonCluster cluster, Source source, PrintStream out)
             throws IOException, InterruptedException {
-        Rehearsal.Pages pages = Json.read(Files.readString(lab.resolve(REQUEST)), Rehearsal.Pages.class);
+        Rehearsal.Pages pages =
+                Json.read(Files.readString(lab.resolve(REQUEST)), Rehearsal.Pages.class);
         Measurements measured =
-                Rehearsal.prepare(cluster, source,
-                                known -> PlatformCommands.compile(known, known.contents().main()), out::println)
+                Rehearsal.prepare(
+                                cluster,
+                                source,
+                                known -> PlatformCommands.compile(known, known.contents().main()),
+                                out::println)
                         .run(pages);
         Files.writeString(lab.resolve(RESULT), Json.write(measured));
     }

@@ -12,8 +12,6 @@ import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.run.RequestLoad;
 import io.aplomb.platform.model.Application;
-import io.aplomb.platform.model.Database;
-import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.RunValue;
@@ -118,7 +116,8 @@ public final class Rehearsal {
         out.accept("Requesting the pages of the former version");
         List<Page> working = pages.checkBefore();
         History history = cluster.local().applications().history();
-        List<String> databases = next.platform().database().isEmpty() ? List.of() : former.platform().databases();
+        List<String> databases =
+                next.platform().database().isEmpty() ? List.of() : former.platform().databases();
         Measurements.Change change;
         Optional<Measurements.Tables> tables;
         List<RequestLoad> loads = new ArrayList<>();
