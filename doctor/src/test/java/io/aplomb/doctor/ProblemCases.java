@@ -526,7 +526,8 @@ final class ProblemCases {
                         1,
                         "granted by hand",
                         List.of(),
-                        List.of(problems)));
+                        List.of(problems),
+                        SiteStatus.Standby.UNKNOWN));
     }
 
     private static List<DetectedProblem> mirror(String... problems) {

@@ -157,7 +157,8 @@ final class FakeCluster {
                         1,
                         "granted by hand",
                         List.of(new SiteStatus.SiteCopy("directory", "documents", 3000, "")),
-                        List.of()),
+                        List.of(),
+                        SiteStatus.Standby.UNKNOWN),
                 null);
     }
 

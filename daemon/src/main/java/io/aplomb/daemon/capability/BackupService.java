@@ -1,11 +1,14 @@
 package io.aplomb.daemon.capability;
 
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.WritePermission;
 import io.aplomb.cluster.cli.AdminHandlers;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.sites.node.SiteGate;
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.cli.BackupTool;
 import io.aplomb.storage.backup.node.BackupAdminClient;
 import io.aplomb.storage.backup.node.BackupClient;
@@ -47,7 +50,13 @@ record BackupService(Backups backups, Databases databases, Path configuration)
                         daemon.state(),
                         configuration,
                         databases.catalog(node),
-                        new BackupClient(daemon.transport())));
+                        new BackupClient(daemon.transport())),
+                // Two sites that share the key share the repository, and only the active one writes
+                // to it.
+                destination ->
+                        new SiteGate(node, daemon.state())
+                                        .secret(Destination.keySecret(destination))
+                                == WritePermission.GRANTED);
     }
 
     @Override

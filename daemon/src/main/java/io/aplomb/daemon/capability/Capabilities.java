@@ -2,6 +2,7 @@ package io.aplomb.daemon.capability;
 
 import io.aplomb.databases.node.Databases;
 import io.aplomb.doctor.facts.FileCheck;
+import io.aplomb.sites.node.SitePlatform;
 import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.drbd.node.DrbdVolumes;
@@ -27,6 +28,12 @@ public final class Capabilities {
         Databases databases = new Databases(state);
         Sites sites = new Sites(state);
         Backups backups = new Backups();
+        List<DaemonService> above = above().toList();
+        SitePlatform platform =
+                above.stream()
+                        .flatMap(service -> service.sitePlatform(sites).stream())
+                        .findFirst()
+                        .orElse(SitePlatform.NONE);
         List<DaemonService> below =
                 List.of(
                         new FingerprintService(state, sites),
@@ -34,9 +41,9 @@ public final class Capabilities {
                         new DatabaseService(databases, backups),
                         new VolumeService(new Volumes(state), new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),
-                        new SiteService(sites, databases),
+                        new SiteService(sites, databases, platform),
                         new BackupService(backups, databases, configuration));
-        return Stream.concat(below.stream(), above()).toList();
+        return Stream.concat(below.stream(), above.stream()).toList();
     }
 
     /** Returns the {@linkplain DaemonService#fileChecks checks of files} for the doctor. */

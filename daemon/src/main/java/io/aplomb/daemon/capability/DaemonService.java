@@ -9,6 +9,8 @@ import io.aplomb.doctor.facts.FileCheck;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.sites.node.SitePlatform;
+import io.aplomb.sites.node.Sites;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,13 @@ public interface DaemonService extends AutoCloseable {
     /** Returns the services for byte streams, by the name of the operation that opens them. */
     default Map<String, MachineStreams.Service> streams() {
         return Map.of();
+    }
+
+    /**
+     * Returns the platform that follows the ticket of two sites. At most one capability has one.
+     */
+    default Optional<SitePlatform> sitePlatform(Sites sites) {
+        return Optional.empty();
     }
 
     /** Returns the policy for machines that are not members. At most one capability has one. */

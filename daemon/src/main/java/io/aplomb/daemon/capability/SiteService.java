@@ -12,12 +12,14 @@ import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.cli.SiteTool;
 import io.aplomb.sites.node.Services;
 import io.aplomb.sites.node.SiteAdminClient;
+import io.aplomb.sites.node.SitePlatform;
 import io.aplomb.sites.node.Sites;
 import java.util.List;
 import java.util.Optional;
 
 /** The link to another site, the arbitrator, and {@code aplomb site}. */
-record SiteService(Sites sites, Databases databases) implements DaemonService {
+record SiteService(Sites sites, Databases databases, SitePlatform platform)
+        implements DaemonService {
     @Override
     public List<ResourceAgent> agents() {
         return List.of(sites.agent());
@@ -61,7 +63,13 @@ record SiteService(Sites sites, Databases databases) implements DaemonService {
                         daemon.pooled(),
                         databases::killIfWritable,
                         daemon.documents()::replace,
-                        () -> PlatformVerdict.of(daemon.snapshots().take())));
+                        () -> PlatformVerdict.of(daemon.snapshots().take()),
+                        platform));
+    }
+
+    @Override
+    public List<String> problems() {
+        return sites.formerSiteProblems();
     }
 
     @Override

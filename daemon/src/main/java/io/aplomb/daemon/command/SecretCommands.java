@@ -15,6 +15,9 @@ import io.aplomb.cluster.node.SecretStore;
 import io.aplomb.databases.model.Credential;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.host.rpc.Caller;
+import io.aplomb.sites.model.Item;
+import io.aplomb.sites.model.Pairing;
+import io.aplomb.sites.node.SiteStore;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.node.CatalogStore;
 import java.io.IOException;
@@ -52,6 +55,7 @@ final class SecretCommands {
         String name = name(arguments.operands());
         ClusterNode node = call.cluster().node();
         Optional<Credential> credential = credential(call, name).filter(_ -> !storeOnly);
+        requireNoCopy(node, name);
         try {
             new CatalogStore(node).requireNoKey(name);
         } catch (IOException refused) {
@@ -74,6 +78,19 @@ final class SecretCommands {
             return 0;
         } catch (IOException failed) {
             throw CommandFailure.because(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    /** Fails if the active site's value would replace a new one within a second. */
+    private static void requireNoCopy(ClusterNode node, String name) throws CommandFailure {
+        Pairing site = new SiteStore(node).find().orElse(null);
+        if (site != null
+                && !site.step().holdsTicket()
+                && site.configuration().names(Item.Kind.SECRET).contains(name)) {
+            throw CommandFailure.because(
+                    "this is the standby site, which copies the secret '%s' from %s"
+                            .formatted(name, site.peerName()),
+                    "  run the command there");
         }
     }
 

@@ -1,5 +1,7 @@
 package io.aplomb.base;
 
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /** The form that the value of a {@link Setting} must have. */
@@ -19,7 +21,9 @@ public enum ValueSyntax {
     /** A path that may contain a placeholder in braces. */
     PATH_TEMPLATE("(/[\\w.+@{}-]+)+", "an absolute path without spaces or quotes"),
     ANY_PATH_OR_EMPTY("/\\P{Cntrl}+|", "an absolute path"),
-    ADDRESS_OR_EMPTY("(\\d{1,3}\\.){3}\\d{1,3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+|", "an IP address"),
+    ADDRESSES_OR_EMPTY(
+            "(?:(?:(?:\\d{1,3}\\.){3}\\d{1,3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)(?:,(?!$)|$))*",
+            "IP addresses, separated by commas"),
     NAME_OR_EMPTY("[\\w.:-]{0,253}", "a name of letters, digits, '_', '.', ':' and '-'"),
     SQL_NAME("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'"),
     SECRET_NAME("[\\w.-]{1,64}", "the name of a secret"),
@@ -47,5 +51,22 @@ public enum ValueSyntax {
 
     String expected() {
         return expected;
+    }
+
+    /**
+     * Returns the milliseconds of a valid {@link #INTERVAL_OR_OFF}; empty if it is off or empty.
+     */
+    public static OptionalLong intervalMs(String text) {
+        if (text.isEmpty() || text.equals("off")) {
+            return OptionalLong.empty();
+        }
+        long count = Long.parseLong(text.substring(0, text.length() - 1));
+        return OptionalLong.of(
+                switch (text.charAt(text.length() - 1)) {
+                    case 's' -> Duration.ofSeconds(count).toMillis();
+                    case 'm' -> Duration.ofMinutes(count).toMillis();
+                    case 'h' -> Duration.ofHours(count).toMillis();
+                    default -> Duration.ofDays(count).toMillis();
+                });
     }
 }

@@ -48,11 +48,18 @@ public record HostIdentity(PrivateKey key, X509Certificate certificate) {
     /** Replaces the identity in a directory by a new one. */
     public static void renew(Path state) throws IOException {
         try {
-            HostIdentity created = create("Aplomb host");
+            create("Aplomb host").store(state);
+        } catch (CertificateException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        }
+    }
+
+    /** Replaces the identity in a directory by this one. */
+    public void store(Path state) throws IOException {
+        try {
             AtomicFile.writeSecret(
                     state.resolve(FILE),
-                    (Pem.of(created.key) + Pem.of(created.certificate))
-                            .getBytes(StandardCharsets.US_ASCII));
+                    (Pem.of(key) + Pem.of(certificate)).getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException failed) {
             throw new IOException(failed.getMessage(), failed);
         }

@@ -123,7 +123,7 @@ final class Requests {
 
     static ReplicaSet add(ReplicaSet set, String node, Facts facts) throws RefusedException {
         requireManaged(set, facts);
-        requireServing(set);
+        requireSource(set);
         return set.find(node).isPresent() ? set : set.withNewMember(node);
     }
 
@@ -132,7 +132,7 @@ final class Requests {
             return set;
         }
         requireManaged(set, facts);
-        requireServing(set);
+        requireSource(set);
         replica(set, node);
         if (set.reliesOn(node)) {
             throw new RefusedException(
@@ -147,6 +147,13 @@ final class Requests {
             throw new RefusedException(change.option().label() + " does not apply to Valkey");
         }
         return set.with(set.settings().with(change.option(), change.value()));
+    }
+
+    /** Fails unless a primary serves, at this site or at the other. */
+    private static void requireSource(ReplicaSet set) throws RefusedException {
+        if (!(set.phase() instanceof Phase.Standby)) {
+            requireServing(set);
+        }
     }
 
     static void requireServing(ReplicaSet set) throws RefusedException {

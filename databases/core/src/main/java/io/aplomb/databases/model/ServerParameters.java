@@ -50,11 +50,8 @@ public final class ServerParameters {
 
     /**
      * Returns why a parameter cannot be set, if it cannot. Only the server knows whether it exists.
-     *
-     * @param linked whether the set has a copy at another site
      */
-    public static Optional<String> problem(
-            Engine engine, String name, String value, boolean linked) {
+    public static Optional<String> problem(Engine engine, String name, String value) {
         if (!engine.isSql()) {
             return ValkeyParameter.problem(name, value);
         }
@@ -63,16 +60,13 @@ public final class ServerParameters {
                     "'%s' needs a name in lower case, and a value without quotes or backslashes"
                             .formatted(name));
         }
-        boolean postgresql = engine.isPostgresql();
+
         if (isReserved(engine, name)
                 || (name.equals("wal_level") && value.equalsIgnoreCase("minimal"))) {
             return Optional.of(
                     "%s cannot be set, because replication or failover depends on it"
                             .formatted(name));
         }
-        return Optional.of(
-                        "%s must change at both sites in a certain order, which Aplomb does not arrange"
-                                .formatted(name))
-                .filter(_ -> postgresql && linked && LIMITS.containsKey(name));
+        return Optional.empty();
     }
 }

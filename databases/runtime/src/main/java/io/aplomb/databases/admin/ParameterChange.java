@@ -75,11 +75,11 @@ record ParameterChange(LocalDatabaseAdmin admin, SetStore store) {
 
     private void check(Map<String, String> wanted) throws CommandFailure, IOException {
         ReplicaSet set = store.set();
-        boolean linked = !set.settings().remoteServers().isEmpty();
+
         for (Map.Entry<String, String> each : wanted.entrySet()) {
             Optional<String> problem =
                     ServerParameters.problem(
-                            set.settings().engine(), each.getKey(), each.getValue(), linked);
+                            set.settings().engine(), each.getKey(), each.getValue());
             if (problem.isPresent()) {
                 throw CommandFailure.because(problem.get());
             }

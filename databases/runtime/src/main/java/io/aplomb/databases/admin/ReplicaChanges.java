@@ -12,6 +12,7 @@ import io.aplomb.databases.server.Inspection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +59,13 @@ record ReplicaChanges(LocalDatabaseAdmin admin, SetStore store) {
     }
 
     private static void requireOthers(ReplicaSet set, String node) throws CommandFailure {
+        if (set.phase() instanceof Phase.Standby) {
+            // The active site has the data.
+            if (set.members().size() == 1) {
+                throw CommandFailure.because("%s has the only copy at this site".formatted(node));
+            }
+            return;
+        }
         if (!(set.phase() instanceof Phase.Serving)) {
             throw CommandFailure.because(
                     "no primary serves, so %s may have the only good copy".formatted(node),
@@ -124,7 +132,11 @@ record ReplicaChanges(LocalDatabaseAdmin admin, SetStore store) {
                         .stream()
                         .filter(each -> (set.name() + "-clone").equals(each.attribute("rsc")))
                         .filter(each -> "never".equals(each.attribute("resource-discovery")))
-                        .filter(each -> allowed(each).contains(set.primary()))
+                        .filter(
+                                each ->
+                                        set.isPassive()
+                                                ? !Collections.disjoint(allowed(each), nodes)
+                                                : allowed(each).contains(set.primary()))
                         .toList();
         Set<String> wanted = Set.copyOf(nodes);
         if (limits.stream().noneMatch(each -> allowed(each).equals(wanted))) {

@@ -2,9 +2,12 @@ package io.aplomb.databases.valkey;
 
 import io.aplomb.databases.server.UnixSocketFactory;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -23,6 +26,8 @@ public final class ValkeyConnection implements AutoCloseable {
 
     /** The limit of one reply. An application controls the values that the daemon reads. */
     private static final int MAX_REPLY_BYTES = 8 << 20;
+
+    private static final int CHUNK_BYTES = 64 << 10;
 
     private static final int CONNECT_TIMEOUT_MS = 2_000;
 
@@ -132,6 +137,51 @@ public final class ValkeyConnection implements AutoCloseable {
             request.append("\r\n").append(text).append("\r\n");
         }
         socket.getOutputStream().write(request.toString().getBytes(charset));
+    }
+
+    /** Sends a command whose last argument is read from a stream, and so can have any length. */
+    void send(List<String> command, InputStream last, int lengthBytes) throws IOException {
+        OutputStream out = new BufferedOutputStream(socket.getOutputStream());
+        out.write(("*" + (command.size() + 1) + "\r\n").getBytes(charset));
+        for (String argument : command) {
+            out.write(
+                    ("$" + argument.getBytes(charset).length + "\r\n" + argument + "\r\n")
+                            .getBytes(charset));
+        }
+        out.write(("$" + lengthBytes + "\r\n").getBytes(charset));
+        copy(last, out, lengthBytes);
+        out.write("\r\n".getBytes(charset));
+        out.flush();
+    }
+
+    /**
+     * Writes the length of a reply that is a string of any length, and then its bytes. A null value
+     * has the length -1.
+     */
+    void copyReply(DataOutputStream out) throws IOException {
+        remainingBytes = MAX_REPLY_BYTES;
+        int type = in.read();
+        String line = line();
+        if (type != '$') {
+            throw new IOException(line);
+        }
+        out.writeInt(length(line));
+        if (length(line) >= 0) {
+            copy(in, out, length(line));
+            line();
+        }
+    }
+
+    private static void copy(InputStream from, OutputStream to, int lengthBytes)
+            throws IOException {
+        for (int left = lengthBytes; left > 0; ) {
+            byte[] chunk = from.readNBytes(Math.min(left, CHUNK_BYTES));
+            if (chunk.length == 0) {
+                throw new EOFException("the connection has ended within a value");
+            }
+            to.write(chunk);
+            left -= chunk.length;
+        }
     }
 
     /** Offers the connection to a keeper when it is closed, unless a command has failed. */

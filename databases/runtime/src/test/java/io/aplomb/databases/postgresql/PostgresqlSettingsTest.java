@@ -163,7 +163,7 @@ final class PostgresqlSettingsTest {
 
     @Test
     void walSenderTimeout_canBeSet_andReturnsToTenSeconds() throws Exception {
-        assertThat(ServerParameters.problem(Engine.POSTGRESQL, "wal_sender_timeout", "2min", false))
+        assertThat(ServerParameters.problem(Engine.POSTGRESQL, "wal_sender_timeout", "2min"))
                 .isEmpty();
         Settings original = set.settings();
         Map<String, String> parameters = new HashMap<>(original.parameters());

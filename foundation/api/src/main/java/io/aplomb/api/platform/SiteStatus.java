@@ -3,6 +3,7 @@ package io.aplomb.api.platform;
 import io.aplomb.base.text.PartNames;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Immutable status of a site that is linked to another.
@@ -24,7 +25,8 @@ public record SiteStatus(
         long epoch,
         String lease,
         List<SiteCopy> copies,
-        List<String> problems) {
+        List<String> problems,
+        Standby standby) {
 
     /** The age from which a report no longer shows the other site's state. */
     private static final long SILENT_MS = 5_000;
@@ -33,6 +35,21 @@ public record SiteStatus(
     public SiteStatus {
         copies = List.copyOf(copies);
         problems = List.copyOf(problems);
+        // Version 1.0.0-rc2 does not send it.
+        standby = Objects.requireNonNullElse(standby, Standby.UNKNOWN);
+    }
+
+    /**
+     * The state of the standby site, apart from its copies.
+     *
+     * @param version identifies the platform file and the releases that it has; empty for none
+     * @param changedMs identifies the last change at the active site that it knows of
+     * @param failure why it has not followed that change, or empty
+     * @param drill the time and the result of its last drill, or empty
+     */
+    public record Standby(String version, long changedMs, String failure, String drill) {
+        /** The state of a site that has not reported. */
+        public static final Standby UNKNOWN = new Standby("", 0, "", "");
     }
 
     /** Returns whether the other site has not reported for some seconds. */

@@ -56,13 +56,21 @@ record DataChecks(Facts facts, Problems problems) {
         }
         SiteStatus site = cluster.site();
         if (site != null) {
+            if (site.step() == SiteStatus.SiteStep.STARTING) {
+                problems.add(Impact.OUTAGE, ProblemKind.SITE_STARTING, site.name(), site.peer());
+            }
             warn(ProblemKind.SITE, site.name(), site.problems());
             parts.add(
                     new PartSummary(
                             "site",
                             site.name(),
                             site.step().toString(),
-                            site.peer() + " is " + site.currentPeerStep()));
+                            site.peer()
+                                    + " is "
+                                    + site.currentPeerStep()
+                                    + (site.standby().drill().isEmpty()
+                                            ? ""
+                                            : "; last drill " + site.standby().drill())));
         }
         return parts;
     }

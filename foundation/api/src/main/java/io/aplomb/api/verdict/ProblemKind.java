@@ -64,6 +64,7 @@ public enum ProblemKind implements StatusValue {
     MIRROR(false, "aplomb mirror status %s"),
     BACKUP(false, "aplomb backup status %s"),
     SITE(false, "aplomb site status"),
+    SITE_STARTING(true, "aplomb site status"),
     RESOURCE_DOWN(true, "aplomb resource cleanup %s"),
     RESOURCE_FAILED(false, "aplomb resource cleanup %s"),
     RESOURCE_DISABLED(false, "aplomb resource enable %s"),

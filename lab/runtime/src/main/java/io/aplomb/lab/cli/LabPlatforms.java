@@ -7,6 +7,7 @@ import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformSpec;
+import io.aplomb.platform.cli.SiteRuns;
 import io.aplomb.platform.cli.Target;
 import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.model.Platform;
@@ -18,8 +19,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 
 /** The {@link Target} of a command line with {@code --lab}. */
@@ -49,7 +52,8 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
         Path lab = labs.directory(LabCommand.selectLab(labs, name));
         List<String> tokens = invocation.localArguments();
         return switch (invocation.command()) {
-            case "plan", "apply" -> runOnSites(lab, file.sites(), tokens);
+            case "plan" -> runOnSites(lab, file.sites(), tokens);
+            case "apply" -> SiteRuns.run(file.sites(), site -> apply(lab, site, tokens));
             case "drill" ->
                     runOn(
                             lab,
@@ -59,6 +63,14 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                                     .localArguments());
             default -> runOn(lab, firstMember(lab, Target.machines(invocation, file)), tokens);
         };
+    }
+
+    private OptionalInt apply(Path lab, Platform site, List<String> arguments) throws IOException {
+        if (site.link().isPresent() && Collections.disjoint(running(lab), site.nodes())) {
+            err.printf("Warning: %s is left out, because its machines are off%n", site.name());
+            return OptionalInt.empty();
+        }
+        return OptionalInt.of(runOn(lab, firstMember(lab, site.nodes()), arguments));
     }
 
     private static List<String> running(Path lab) throws IOException {
@@ -83,7 +95,7 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
     int build(Path lab, String fileName) throws IOException {
         PlatformFile file = Source.read(fileName).contents();
         List<Platform> runs = new ArrayList<>(file.sites());
-        // The first round links the sites, and in the second each consents to the copies.
+        // The first round links the sites, and in the second the recovery site gets its copies.
         file.recovery().ifPresent(_ -> runs.addAll(file.sites()));
         int code = runOnSites(lab, runs, List.of("apply", fileName));
         if (code != 0) {

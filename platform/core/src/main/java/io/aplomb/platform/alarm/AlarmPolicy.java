@@ -258,6 +258,7 @@ public final class AlarmPolicy {
                     FRONTEND_FULL,
                     ADDRESS_MISSING,
                     ADDRESS_DUPLICATED,
+                    SITE_STARTING,
                     CERTIFICATE_EXPIRED ->
                     Alarm.Kind.ENTRY_DOWN;
             case DATABASE_DOWN, DATABASE_CONNECTIONS, DATABASE_WRITES -> Alarm.Kind.DATABASE_DOWN;

@@ -5,11 +5,13 @@ import io.aplomb.databases.model.Option;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.model.Valkey;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.SiteOption;
+import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobSpec;
@@ -22,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The operations for a platform's database, shared files, backups and second site. */
 public record DataOperations(Platform platform) {
@@ -181,11 +184,11 @@ public record DataOperations(Platform platform) {
                                                 archive(database))));
         platform.files()
                 .ifPresent(
-                        _ ->
+                        files ->
                                 jobs.add(
                                         new JobSpec(
                                                 FILES_JOB,
-                                                new Source.SharedVolume(SharedFiles.VOLUME).label(),
+                                                filesSource(files).label(),
                                                 destination,
                                                 Map.of())));
         for (Valkey valkey : platform.valkeys()) {
@@ -198,6 +201,17 @@ public record DataOperations(Platform platform) {
         }
         jobs.add(new JobSpec(STATE_JOB, new Source.Cluster().label(), destination, Map.of()));
         return jobs;
+    }
+
+    private Source filesSource(SharedFiles files) {
+        return files.isVolume()
+                ? new Source.SharedVolume(SharedFiles.VOLUME)
+                : new Source.Directory(platform.applicationMachines(), files.mount());
+    }
+
+    /** Returns the operation with which two sites share the key of a destination. */
+    public static PlatformOperation.Share sharedKey(String destination) {
+        return share(Item.Kind.SECRET, Destination.keySecret(destination), "");
     }
 
     /**
@@ -248,7 +262,14 @@ public record DataOperations(Platform platform) {
         List<PlatformOperation> operations = new ArrayList<>();
         resources.forEach(each -> operations.add(share(Item.Kind.RESOURCE, each, "")));
         Map<String, String> options = new LinkedHashMap<>();
-        options.put(SiteOption.ENTRY_ADDRESS.label(), platform.entry().address().toString());
+        Entry entry = platform.entry();
+        options.put(
+                SiteOption.ENTRY_ADDRESS.label(),
+                entry.external()
+                        ? entry.on().stream()
+                                .map(machine -> platform.address(machine).toString())
+                                .collect(Collectors.joining(","))
+                        : entry.address().toString());
         options.putAll(platform.link().orElseThrow().options());
         operations.add(new PlatformOperation.ConfigureSite(options));
         return operations;

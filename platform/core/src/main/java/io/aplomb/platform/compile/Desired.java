@@ -237,9 +237,8 @@ public record Desired(
                 artifacts.computeIfAbsent(machine, _ -> new LinkedHashSet<>()).add(certificate);
             }
         }
-        // Any node may have to back it up.
-        for (String machine :
-                platform.backups().isPresent() ? platform.nodes() : List.<String>of()) {
+        // Any node may have to back it up, or to send it to the other site.
+        for (String machine : platform.keepsFile() ? platform.nodes() : List.<String>of()) {
             artifacts
                     .computeIfAbsent(machine, _ -> new LinkedHashSet<>())
                     .add(local.artifact(Account.ROOT, Artifact.PLATFORM_FILE));
@@ -265,17 +264,24 @@ public record Desired(
         return SECRET.matcher(text).results().map(found -> found.group(1)).toList();
     }
 
-    /**
-     * Returns the secrets that each site needs for itself: those of Valkey, backups, alerts, DNS
-     * and the provider.
-     */
+    /** Returns the secrets that each site has for itself: those of Valkey and of the provider. */
     public Set<String> siteSecrets() {
-        Set<String> names = new TreeSet<>(references(platform.alerts().webhooks().toString()));
-        platform.alerts().heartbeat().ifPresent(url -> names.addAll(references(url)));
+        Set<String> names = new TreeSet<>();
         platform.entry().move().map(Desired::references).ifPresent(names::addAll);
+        platform.valkeys().forEach(valkey -> names.add(valkey.secret()));
+        return names;
+    }
+
+    /**
+     * Returns the secrets that a standby site copies: the {@link #secrets}, and those of the
+     * backups, the alerts and the DNS.
+     */
+    public Set<String> sharedSecrets() {
+        Set<String> names = new TreeSet<>(secrets);
+        names.addAll(references(platform.alerts().webhooks().toString()));
+        platform.alerts().heartbeat().ifPresent(url -> names.addAll(references(url)));
         platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
         platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);
-        platform.valkeys().forEach(valkey -> names.add(valkey.secret()));
         return names;
     }
 
@@ -308,7 +314,7 @@ public record Desired(
 
     /**
      * Returns the directory in which each node keeps the platform file and its local files, or an
-     * empty text if there are no backups.
+     * empty text if the nodes keep none.
      */
     public String sourceDirectory() {
         return artifacts.values().stream()

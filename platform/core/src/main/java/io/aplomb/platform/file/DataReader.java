@@ -13,7 +13,7 @@ import java.util.Optional;
 /** The reader of a site's database, shared files and backups. Not thread-safe. */
 record DataReader(YamlReader yaml, SiteMachines machines) {
     /** Reads the main site's database, whose default name derives from the platform's. */
-    Database database(Value value, String platform, boolean linked) {
+    Database database(Value value, String platform) {
         Engine engine = value.text("engine").flatMap(Engine::of).orElse(Engine.POSTGRESQL);
         List<String> on = machines.nodes(value, "on");
         if (on.size() == 1) {
@@ -26,7 +26,7 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
         value.children("settings")
                 .forEach(
                         (name, given) ->
-                                ServerParameters.problem(engine, name, given.text(), linked)
+                                ServerParameters.problem(engine, name, given.text())
                                         .ifPresent(problem -> yaml.error(given.at(), problem)));
         boolean moveSessions = value.flag("move-sessions", engine.isPostgresql());
         if (moveSessions && !engine.isPostgresql()) {

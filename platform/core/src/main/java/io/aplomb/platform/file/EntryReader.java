@@ -155,11 +155,6 @@ record EntryReader(YamlReader yaml, Value value) {
                     value.at(),
                     "'entry' needs 'address'",
                     "add it, or 'external: true' behind another balancer or the DNS");
-        } else if (external && hasRecoverySite) {
-            yaml.error(
-                    value.at("external"),
-                    "each of two sites needs an address",
-                    "replace 'external' by 'address', with 'move' on rented machines");
         }
     }
 

@@ -605,7 +605,10 @@ final class Grammar {
                     required("name", NAME, "The name of its cluster."),
                     required("machines", ADDRESSES, "Its machines, by host name."),
                     optional("witness", MACHINE, "The machine that only votes."),
-                    required("address", PREFIXED_ADDRESS, "Its entry address."),
+                    optional(
+                            "address",
+                            PREFIXED_ADDRESS,
+                            "Its entry address; required unless the entry is external."),
                     required(
                             "applications",
                             MACHINES,

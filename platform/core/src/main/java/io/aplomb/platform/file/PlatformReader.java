@@ -127,9 +127,7 @@ public final class PlatformReader {
         String name = root.text("name").orElse("");
 
         DataReader data = new DataReader(yaml, machines);
-        Optional<Database> database =
-                root.get("database")
-                        .map(value -> data.database(value, name, root.has("recovery-site")));
+        Optional<Database> database = root.get("database").map(value -> data.database(value, name));
         List<Application> applications = applications(machines, database);
         Platform platform =
                 new Platform(
@@ -298,7 +296,7 @@ public final class PlatformReader {
                         main.database().map(each -> each.movedTo(databaseServers)),
                         main.valkeys().stream().map(valkey -> valkey.movedTo(on)).toList(),
                         main.files().map(each -> each.movedTo(fileServers)),
-                        Optional.empty(),
+                        main.backups(),
                         main.alerts(),
                         network,
                         link);
@@ -320,6 +318,14 @@ public final class PlatformReader {
                                         "rename one of them");
                             }
                         });
+        if (root.has("entry") && site.has("address") == main.entry().external()) {
+            yaml.error(
+                    site.at("address"),
+                    site.has("address")
+                            ? "'address' has no effect with an external entry"
+                            : "'recovery-site' needs 'address'",
+                    site.has("address") ? "remove it" : "add it");
+        }
         if (site.has("database") != root.has("database")) {
             yaml.error(
                     site.at("database"),

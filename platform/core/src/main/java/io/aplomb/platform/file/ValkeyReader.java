@@ -34,7 +34,7 @@ record ValkeyReader(YamlReader yaml, Value section) {
         section.children("settings")
                 .forEach(
                         (name, given) ->
-                                ServerParameters.problem(Engine.VALKEY, name, given.text(), false)
+                                ServerParameters.problem(Engine.VALKEY, name, given.text())
                                         .ifPresent(problem -> yaml.error(given.at(), problem)));
         List<Valkey> all =
                 users.stream()

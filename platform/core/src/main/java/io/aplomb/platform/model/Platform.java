@@ -82,6 +82,14 @@ public record Platform(
                 .toList();
     }
 
+    /**
+     * Returns whether each node keeps the platform file with its local files, for the backups or
+     * for the other site.
+     */
+    public boolean keepsFile() {
+        return backups.isPresent() || link.isPresent();
+    }
+
     /** Returns whether this is the recovery site. */
     public boolean isRecoverySite() {
         return link.filter(each -> !each.main()).isPresent();

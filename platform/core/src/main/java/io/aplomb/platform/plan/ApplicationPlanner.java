@@ -28,7 +28,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
         deployment.others();
         share(draft);
 
-        if (!desired.sourceDirectory().isEmpty()) {
+        if (desired.platform().backups().isPresent() && !new BackupSteps(draft).areElsewhere()) {
             // The certificate that the administrator keeps on the balancers has an absolute path.
             Optional<String> certificate =
                     desired.installedCertificate().filter(path -> path.startsWith("/"));

@@ -30,11 +30,11 @@ record DataSteps(Draft draft) {
     void create() {
         DataOperations operations = new DataOperations(platform());
         platform().database().ifPresent(this::database);
+        operations
+                .databaseOptions(
+                        draft.observed.entry(PlatformOperation.ConfigureSet.KEY).isPresent())
+                .ifPresent(draft::perform);
         if (Health.isActive(draft.observed.snapshot())) {
-            operations
-                    .databaseOptions(
-                            draft.observed.entry(PlatformOperation.ConfigureSet.KEY).isPresent())
-                    .ifPresent(draft::perform);
             operations.otherDatabases().forEach(draft::perform);
         }
         draft.observed
@@ -193,6 +193,10 @@ record DataSteps(Draft draft) {
         Optional<DatabaseStatus> known = draft.observed.database();
         List<String> nodes = known.map(DataSteps::nodes).orElse(database.on());
         PlatformOperation.CreateSet set = new DataOperations(platform()).database(nodes);
+        if (known.isEmpty() && set.copy() == Health.isActive(draft.observed.snapshot())) {
+            draft.obstacles.add(
+                    "the database can be set up only while the main site is active; first run: aplomb site failback");
+        }
         new RebuildSteps(draft).database(set.spec());
         boolean changed = false;
         if (known.isPresent() && new AdoptionSteps(draft).findsDatabase()) {

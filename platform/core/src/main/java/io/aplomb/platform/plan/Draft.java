@@ -176,6 +176,11 @@ final class Draft {
         return true;
     }
 
+    /** Keeps {@link #forgetOthers} from undoing an operation. */
+    void keep(PlatformOperation operation) {
+        wantedKeys.add(operation.key());
+    }
+
     /** Adds the steps that undo the operations that the file no longer has. */
     void forgetOthers() {
         observed.journal().entries().values().stream()

@@ -204,7 +204,7 @@ public record History(List<Release> releases) {
                 it.hasOrigin() ? Optional.of(read(it.getOrigin())) : Optional.empty());
     }
 
-    private static Origin read(HistoryProto.History.Origin it) {
+    static Origin read(HistoryProto.History.Origin it) {
         return new Origin(
                 it.getAuthor(),
                 it.getCommit(),
@@ -216,7 +216,7 @@ public record History(List<Release> releases) {
                         it.getTextsMap()));
     }
 
-    private static HistoryProto.History.Origin write(Origin origin) {
+    static HistoryProto.History.Origin write(Origin origin) {
         return HistoryProto.History.Origin.newBuilder()
                 .setAuthor(origin.author())
                 .setCommit(origin.commit())

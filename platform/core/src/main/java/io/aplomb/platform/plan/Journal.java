@@ -1,6 +1,7 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.databases.model.Option;
+import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Database;
 import java.util.Collections;
@@ -81,6 +82,32 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
                         operation instanceof PlatformOperation.Share
                                 || operation instanceof PlatformOperation.OrderMirror
                                 || operation instanceof PlatformOperation.ConfigureSite);
+    }
+
+    /** Returns the destinations of the backups that this site has created or continued. */
+    public List<String> destinations() {
+        return entries.values().stream()
+                .map(Entry::operation)
+                .filter(PlatformOperation.CreateDestination.class::isInstance)
+                .map(creation -> ((PlatformOperation.CreateDestination) creation).spec().name())
+                .toList();
+    }
+
+    /**
+     * Returns whether this site shares a destination with the other, and does not have its jobs.
+     */
+    public boolean awaitsBackups(String destination) {
+        return entries.containsKey(DataOperations.sharedKey(destination).key())
+                && !destinations().contains(destination);
+    }
+
+    /** Returns a copy without the entries for the backups. */
+    public Journal withoutBackups() {
+        return withoutAll(
+                operation ->
+                        operation instanceof PlatformOperation.CreateDestination
+                                || operation instanceof PlatformOperation.CreateJob
+                                || operation instanceof PlatformOperation.ScheduleJob);
     }
 
     /** Returns a copy with one more pending instance. */

@@ -72,10 +72,7 @@ final class Planner {
         timing();
         new ClientAccess(draft).check();
         boolean partial = platform.isRecoverySite() && !observed.isLinked();
-        List<PlatformOperation> backups =
-                new ArrayList<>(
-                        operations.backups(
-                                desired.sourceDirectory(), desired.installedCertificate()));
+        List<PlatformOperation> backups = new ArrayList<>(new BackupSteps(draft).operations());
         // A machine that leaves has no copy of the file, and so must not be asked for its backup.
         List<PlatformOperation> last =
                 backups.isEmpty() ? List.of() : List.of(backups.removeLast());
@@ -86,7 +83,7 @@ final class Planner {
         }
         removals.ofLiveMachines();
         network.end();
-        boolean _ = performAll(last);
+        performAll(last);
         new RebuildSteps(draft).refuseOnceComplete(last);
         machines.check(!membership.isEmpty() || !draft.changes.isEmpty());
         new AbsenceSteps(draft).adapt(membership);
@@ -111,7 +108,9 @@ final class Planner {
         draft.upload(artifact -> !artifact.isForBackup());
         data.create();
         new ValkeySteps(draft).create();
-        boolean shared = isShared() && performAll(operations.siteData(desired.secrets()));
+        if (isShared()) {
+            performAll(operations.siteData(desired.sharedSecrets()));
+        }
         files.routeToDatabase();
         deployment.build();
         deployment.release();
@@ -138,17 +137,19 @@ final class Planner {
         }
         deployment.others();
         alerts();
-        shared |= isShared() && performAll(operations.siteService(desired.resources()));
-
-        boolean _ = performAll(rebuild.end(backups));
+        if (isShared()) {
+            performAll(operations.siteService(desired.resources()));
+        }
+        performAll(rebuild.end(backups));
+        if (isShared()) {
+            new BackupSteps(draft).shareKey();
+        }
         draft.forgetOthers();
         instances.retire();
         files.formerRoutes();
         data.remove();
         new ValkeySteps(draft).remove();
-        if (platform.link().isPresent()
-                && !platform.isRecoverySite()
-                && (shared || !observed.isLinked())) {
+        if (platform.link().isPresent() && !observed.isLinked()) {
             noteOtherSite();
         }
     }
@@ -157,22 +158,15 @@ final class Planner {
         return platform.link().isPresent() && observed.isLinked();
     }
 
-    private boolean performAll(List<PlatformOperation> all) {
-        boolean any = false;
-        for (PlatformOperation each : all) {
-            any |= draft.perform(each);
-        }
-        return any;
+    private void performAll(List<PlatformOperation> all) {
+        all.forEach(draft::perform);
     }
 
-    /**
-     * Plans the link to the other site. Each site must consent to a copy, and the main site can do
-     * so only once they are linked.
-     */
+    /** Plans the link to the other site. The main site can share its data only afterwards. */
     private void link() {
         SiteLink link = platform.link().orElseThrow();
         draft.changes.add(new Step.Link(link.peer(), link.peerAddress()));
-        draft.notes.add("next, apply the file on %s, and then here again".formatted(link.peer()));
+        draft.notes.add("next, apply the file on %s again".formatted(link.peer()));
     }
 
     private void noteOtherSite() {
@@ -192,12 +186,12 @@ final class Planner {
     }
 
     /**
-     * Plans the creation of the missing secrets. The recovery site copies the applications' secrets
-     * from the main site. The owner of an existing database may have a password already.
+     * Plans the creation of the missing secrets. A standby site copies most of them from the active
+     * site. The owner of an existing database may have a password already.
      */
     private void secrets(Set<String> restored) {
         Set<String> missing = new TreeSet<>(desired.siteSecrets());
-        missing.addAll(platform.isRecoverySite() ? Set.of() : desired.secrets());
+        missing.addAll(Health.isActive(observed.snapshot()) ? desired.sharedSecrets() : Set.of());
         missing.removeAll(observed.secrets());
         missing.removeAll(restored);
         Set<String> generated = new TreeSet<>();

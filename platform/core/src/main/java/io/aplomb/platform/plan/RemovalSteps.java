@@ -117,8 +117,26 @@ record RemovalSteps(Draft draft) {
             return valkey.abandon(set.name());
         }
         if (!lost.isEmpty() && set.isPassive()) {
-            draft.obstacles.add(
-                    "a database server cannot be removed while its site is the standby");
+            if (draft.initial
+                    .cluster()
+                    .map(ClusterOverview::site)
+                    .filter(site -> !site.isPeerSilent())
+                    .isEmpty()) {
+                draft.obstacles.add(
+                        "the other site does not answer, so %s may have the only good copy; see: aplomb site status"
+                                .formatted(String.join(" or ", lost)));
+            }
+            if (lost.equals(DataSteps.nodes(set))) {
+                // The copy is then set up again.
+                return draft.initial.entry(PlatformOperation.CreateSet.KEY).stream()
+                        .<Step>map(
+                                entry ->
+                                        new Step.Forget(
+                                                "remove the lost copy of the database",
+                                                entry.operation(),
+                                                Optional.empty()))
+                        .toList();
+            }
         } else if (!lost.isEmpty() && (!set.hasPrimary() || lost.contains(set.primary()))) {
             draft.obstacles.add(
                     "%s has no primary, so %s may have the only good copy; see: aplomb db explain %s"

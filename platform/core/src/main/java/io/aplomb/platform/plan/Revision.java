@@ -73,6 +73,18 @@ public record Revision(
                 .map(site -> lab.map(site::inLab).orElse(site));
     }
 
+    /**
+     * Returns the digest of the copy that has the file and all its local files, or an empty text if
+     * the machines keep none.
+     */
+    public String bundle() {
+        return files.artifacts().stream()
+                .filter(Artifact::isForBackup)
+                .map(Artifact::digest)
+                .findFirst()
+                .orElse("");
+    }
+
     /** Returns the value of each key, by its dotted path, and the content of each local file. */
     Map<String, String> values() {
         Map<String, String> values = new TreeMap<>();

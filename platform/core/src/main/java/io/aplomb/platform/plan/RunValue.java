@@ -41,6 +41,10 @@ public record RunValue<T>(String name, Function<T, ByteString> encoder, Decoder<
     public static final RunValue<Revisions> REVISIONS =
             new RunValue<>("revisions", RunValue::encode, RunValue::decodeRevisions);
 
+    /** The file and the releases that this site has, for the comparison with the other site. */
+    public static final RunValue<SiteVersion> SITE_VERSION =
+            new RunValue<>("site-version", SiteVersion::encode, SiteVersion::decode);
+
     /** The reader of a stored form. */
     public interface Decoder<T> {
         /** Returns the value. */

@@ -67,9 +67,7 @@ public final class SinglePoints {
                                                 .formatted(
                                                         platform.applicationMachines()
                                                                 .getFirst())));
-        if (!platform.isRecoverySite()) {
-            addBackups(found, platform);
-        }
+        addBackups(found, platform);
         if (platform.link().isEmpty()) {
             found.add(
                     "the site: its power, its switch and its uplink are shared by all machines; add a 'recovery-site'");

@@ -28,6 +28,10 @@ record UnlinkSteps(Draft draft) {
             draft.obstacles.add(
                     "this site is the standby of %s; first make it active with aplomb site switchover or failover"
                             .formatted(peer));
+        } else if (new BackupSteps(draft).awaitContinuation()) {
+            draft.obstacles.add(
+                    "this site has not yet continued the backups of %s; see aplomb status, or change 'to' in 'backups'"
+                            .formatted(peer));
         }
         draft.confirmations.add(
                 new Plan.Confirmation(

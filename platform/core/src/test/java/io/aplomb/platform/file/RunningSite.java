@@ -222,7 +222,8 @@ final class RunningSite {
                                     1,
                                     "",
                                     List.of(),
-                                    List.of()));
+                                    List.of(),
+                                    SiteStatus.Standby.UNKNOWN));
         }
         return new PlatformSnapshot(
                 0,

@@ -16,6 +16,7 @@ import io.aplomb.platform.node.HashCache;
 import io.aplomb.platform.node.Releases;
 import io.aplomb.platform.node.SourceTree;
 import io.aplomb.platform.plan.ApplicationPlanner;
+import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Origin;
 import io.aplomb.platform.plan.Plan;
@@ -99,6 +100,9 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
      */
     public void release(SourceTree tree, String author, String commit)
             throws IOException, InterruptedException {
+        if (!Health.isActive(cluster.snapshot())) {
+            throw new IOException("this is the standby site; run the command at the active one");
+        }
         Revision last = lastRevision();
         Application application = application(last);
         Artifact present = files();
@@ -141,6 +145,7 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         changes.run(observed, List.of(), steps(plan), false);
         finish(desired, observed, plan, Origin.of(next, application, commit));
         cluster.local().update(RunValue.REVISIONS, known -> known.with(next));
+        new OtherSite(cluster, out).record(known -> known.released(next, name, commit));
         changes.prune(observed);
         out.accept(
                 plan.changes().isEmpty()
@@ -165,6 +170,12 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
      * undoes only its own step, because the present release is known to be bad.
      */
     void returnTo(Origin origin) throws IOException, InterruptedException {
+        returnTo(origin, this::unpacked);
+        new OtherSite(cluster, out)
+                .record(known -> known.bundle().isEmpty() ? known : known.returnedTo(name, origin));
+    }
+
+    void returnTo(Origin origin, Archives archives) throws IOException, InterruptedException {
         Revision last = lastRevision();
         Application present = application(last);
         Application earlier = earlier(origin, last);
@@ -181,8 +192,7 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
                         .only(wanted, false);
         Observed observed = new Observer(cluster).observeAll(desired);
         Plan plan = new ApplicationPlanner(name, desired, observed).rollback();
-        StepRunner runner =
-                new Changes(cluster, this::unpacked, desired, OPTIONS, out).runner(true);
+        StepRunner runner = new Changes(cluster, archives, desired, OPTIONS, out).runner(true);
         for (Step step : steps(plan)) {
             out.accept(step.description());
             if (step instanceof Step.Replace replace) {
@@ -244,7 +254,7 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
     }
 
     /** Returns the archive of a copy that this machine has, for a machine that lacks it. */
-    private Archive unpacked(Artifact artifact) throws IOException {
+    Archive unpacked(Artifact artifact) throws IOException {
         SourceTree tree =
                 new SourceTree(
                         held(artifact).directory().toRealPath().resolve(artifact.name()),

@@ -7,6 +7,7 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.plan.AppliedFile;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One run of {@code aplomb apply} at one site. Not thread-safe. */
 public final class Applier {
@@ -110,6 +112,24 @@ public final class Applier {
         try (RunLock lock = new RunLock(cluster, command)) {
             apply(lock, source.revision(desired, cluster.author(), options.inLab()));
         }
+        new OtherSite(cluster, out).awaitStandby();
+    }
+
+    /**
+     * Like {@link #apply}, for the daemon of a standby site, which holds the lock. It changes no
+     * members, because that needs tokens and restarts the daemons.
+     */
+    void follow() throws IOException, InterruptedException {
+        Observed observed = observe();
+        Plan plan = plan(observed);
+        if (!plan.membership().isEmpty()) {
+            throw new IOException(
+                    "an administrator must %s; apply the file at this site"
+                            .formatted(plan.membership().getLast().description()));
+        }
+        confirm(plan);
+        changes.run(observed, membership, plan.changes(), false);
+        finish(observed, plan, source.revision(desired, cluster.author(), options.inLab()));
     }
 
     private void apply(RunLock lock, Revision revision) throws IOException, InterruptedException {
@@ -118,9 +138,13 @@ public final class Applier {
         if (formed) {
             lock.take(List.of(cluster.local()));
         }
+        boolean standby = !Health.isActive(cluster.snapshot());
+        if (standby && replaced.isEmpty() && desired.platform().link().isPresent()) {
+            new OtherSite(cluster, out).requireApplied(revision);
+        }
         Observed observed = observe();
         Plan plan = plan(observed);
-        if (formed) {
+        if (formed && !standby) {
             plan = cluster.local().read(RunValue.REVISIONS).guard(plan, revision);
         }
         if (!replaced.isEmpty() || rebuild.isPresent()) {
@@ -155,6 +179,23 @@ public final class Applier {
         }
         changes.run(observed, membership, plan.changes(), rebuild.isPresent());
         finish(observed, plan, revision);
+        if (desired.platform().link().isPresent() && !plan.isPartial()) {
+            List<String> names =
+                    Stream.concat(
+                                    options.overwrite().stream(),
+                                    confirmed.stream().map(Plan.Confirmation::name))
+                            .distinct()
+                            .toList();
+            new OtherSite(cluster, out)
+                    .record(
+                            _ ->
+                                    new AppliedFile(
+                                            revision.bundle(),
+                                            revision.author(),
+                                            names,
+                                            commits,
+                                            Map.of()));
+        }
         report(plan, observed.machines().size() == Changes.present(observed).size());
     }
 

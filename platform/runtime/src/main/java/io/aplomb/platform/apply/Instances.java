@@ -204,6 +204,11 @@ record Instances(Cluster cluster, Consumer<String> progress, boolean untried) {
         cluster.local().record(journal -> journal.withoutPending(instance.id()));
     }
 
+    /** Changes the state of an instance on all balancers that answer. */
+    void set(Instance instance, ServerVerb verb) throws IOException {
+        set(instance, verb, _ -> true);
+    }
+
     /** Ends the maintenance of an instance on one balancer. */
     void readmit(Instance instance, String balancer) throws IOException {
         set(

@@ -5,6 +5,7 @@ import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.model.OwnedDatabase;
+import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.SharedFiles;
@@ -118,6 +119,14 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
     /** The backup job of a replica set has the name of that set. */
     private Outcome restore(RestoreSpec spec)
             throws CommandFailure, IOException, InterruptedException {
+        if (spec.job().equals(DataOperations.FILES_JOB)) {
+            // A recovery site may have made the backup from a plain directory.
+            cluster.backups()
+                    .changeSource(
+                            spec.job(),
+                            new io.aplomb.storage.backup.Source.SharedVolume(SharedFiles.VOLUME)
+                                    .label());
+        }
         cluster.backups().restore(spec);
         if (spec.definition().isEmpty()) {
             return Outcome.of(true);

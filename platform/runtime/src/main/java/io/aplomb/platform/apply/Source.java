@@ -9,6 +9,7 @@ import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
+import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.Archive;
@@ -41,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -320,6 +322,23 @@ public record Source(
         return !account.switched() || account.uid() == author;
     }
 
+    /** Returns whether this machine belongs to a lab. */
+    public static boolean isInLab() {
+        return Files.exists(Path.of(LAB_MARKER));
+    }
+
+    /**
+     * Like {@link #compile}, but leaves out what this machine's lab, if it is in one, does not
+     * keep.
+     */
+    public Desired compileHere(Platform site) throws IOException {
+        Set<LabPart> kept =
+                Stream.of(LabPart.values())
+                        .filter(part -> Files.exists(Path.of(part.marker())))
+                        .collect(Collectors.toSet());
+        return compile(isInLab() ? site.inLab(kept) : site);
+    }
+
     /** Reads the local files of a site, and compiles it. */
     public Desired compile(Platform site) throws IOException {
         Set<Artifact> artifacts = new HashSet<>();
@@ -337,19 +356,19 @@ public record Source(
             checkCertificate(name);
             artifacts.add(artifact(name, Artifact.DATA_PLANE));
         }
-        if (site.backups().isPresent()) {
+        if (site.keepsFile()) {
             artifacts.add(bundleArtifact());
         }
         return Desired.of(site, new LocalFiles(artifacts, texts(site)));
     }
 
     Artifact bundleArtifact() throws IOException {
+        return bundleArtifact(bundle().manifest().digest());
+    }
+
+    static Artifact bundleArtifact(String digest) {
         return new Artifact(
-                Artifact.PLATFORM_FILE,
-                Account.ROOT.name(),
-                bundle().manifest().digest(),
-                BUNDLED_FILE,
-                false);
+                Artifact.PLATFORM_FILE, Account.ROOT.name(), digest, BUNDLED_FILE, false);
     }
 
     /** Returns the revision that this file becomes once a site has it. */

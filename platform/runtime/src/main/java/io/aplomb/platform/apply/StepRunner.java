@@ -7,6 +7,7 @@ import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.plan.SiteVersion;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -125,6 +126,7 @@ record StepRunner(
             throw new IOException(
                     "nothing was changed, because the status of the site is not known yet; try again");
         }
+        cluster.local().update(RunValue.SITE_VERSION, _ -> SiteVersion.NONE);
         cluster.local().record(Journal::withoutSite);
     }
 

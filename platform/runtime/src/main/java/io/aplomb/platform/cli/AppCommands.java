@@ -7,6 +7,7 @@ import io.aplomb.base.command.UsageException;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Observer;
+import io.aplomb.platform.apply.OtherSite;
 import io.aplomb.platform.apply.Rollout;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.compile.Artifact;
@@ -97,6 +98,9 @@ record AppCommands(
             } else {
                 rollout.rollBack(release(command));
             }
+        }
+        if (!command.name().equals("restart")) {
+            new OtherSite(cluster, out::println).awaitStandby();
         }
     }
 

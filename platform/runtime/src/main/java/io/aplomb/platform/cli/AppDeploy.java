@@ -4,6 +4,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.apply.ApplicationChange;
 import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.apply.OtherSite;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.node.SourceTree;
@@ -76,6 +77,7 @@ record AppDeploy(
                         commit.matches() ? commit.group(1) : "");
             }
         }
+        new OtherSite(cluster, out::println).awaitStandby();
     }
 
     /** Stores the input as the account. A tar archive without its two end blocks is refused. */

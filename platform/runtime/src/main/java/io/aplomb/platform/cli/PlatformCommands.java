@@ -10,6 +10,7 @@ import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
+import io.aplomb.platform.apply.OtherSite;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.apply.Terminal;
@@ -23,7 +24,6 @@ import io.aplomb.platform.drill.run.ConditionDrill;
 import io.aplomb.platform.drill.run.Drill;
 import io.aplomb.platform.drill.run.LabControl;
 import io.aplomb.platform.drill.run.RandomDrill;
-import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Observed;
@@ -71,6 +71,9 @@ public record PlatformCommands(
                 case "rebuild" -> rebuild(command);
                 default -> drill(command);
             };
+        } catch (OtherSite.StandbyException standby) {
+            err.println(standby.getMessage());
+            return SiteRuns.STANDBY;
         } catch (IOException failed) {
             err.println("Error: " + failed.getMessage());
             return FAILED;
@@ -87,17 +90,11 @@ public record PlatformCommands(
     }
 
     private static boolean isInLab() {
-        return Files.exists(Path.of(Source.LAB_MARKER));
+        return Source.isInLab();
     }
 
     static Desired compile(Source source, Platform site) throws IOException {
-        return source.compile(isInLab() ? site.inLab(keptInLab()) : site);
-    }
-
-    private static Set<LabPart> keptInLab() {
-        return Arrays.stream(LabPart.values())
-                .filter(part -> Files.exists(Path.of(part.marker())))
-                .collect(Collectors.toSet());
+        return source.compileHere(site);
     }
 
     private Source source(Arguments command) throws IOException {

@@ -20,9 +20,13 @@ import io.aplomb.platform.remote.Ssh;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * The {@link Target} of a computer that is not a machine of the platform. It passes the arguments
@@ -106,20 +110,41 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
 
     private int build(Arguments command, Source source, List<Platform> sites, FileTransfer transfer)
             throws IOException, InterruptedException {
-        for (Platform platform : sites) {
-            RemoteSite site = examine(source.compile(platform));
-            Ssh coordinator = site.coordinator().ssh();
-            FileTransfer confirmed = transfer;
-            for (String empty : install(command, site)) {
-                confirmed = confirmed.with(PlatformSpec.CONFIRM + "=" + empty);
-            }
-            site.introduce(out::println);
-            int code = confirmed.run(coordinator);
-            if (code != 0) {
-                return code;
-            }
-        }
-        return 0;
+        Map<String, List<String>> created = new HashMap<>();
+        Set<String> founded = new HashSet<>();
+        SiteRuns.Run run =
+                platform -> {
+                    Desired desired = source.compile(platform);
+                    RemoteSite site;
+                    try {
+                        site = examine(desired);
+                    } catch (IOException unreachable) {
+                        if (sites.size() == 1) {
+                            throw unreachable;
+                        }
+                        err.printf(
+                                "Warning: %s is left out, because %s%n",
+                                platform.name(), unreachable.getMessage());
+                        return OptionalInt.empty();
+                    }
+                    if (!site.coordinator().isMember()) {
+                        founded.add(platform.name());
+                    }
+                    List<String> empty =
+                            created.computeIfAbsent(platform.name(), _ -> new ArrayList<>());
+                    empty.addAll(install(command, site));
+                    FileTransfer confirmed = transfer;
+                    for (String directory : empty) {
+                        confirmed = confirmed.with(PlatformSpec.CONFIRM + "=" + directory);
+                    }
+                    site.introduce(out::println);
+                    return OptionalInt.of(confirmed.run(site.coordinator().ssh()));
+                };
+        int code = SiteRuns.run(sites, run);
+        // The first round has only linked a new recovery site.
+        return code == 0 && sites.size() > 1 && founded.contains(sites.getLast().name())
+                ? SiteRuns.run(sites, run)
+                : code;
     }
 
     private void upgrade(Arguments command, PlatformFile file)

@@ -47,6 +47,10 @@ record JournalStore(Path directory, Supplier<Optional<ClusterNode>> nodes) {
         return TYPE.read(state, NAME).isPresent();
     }
 
+    static Journal journal(ClusterState state) {
+        return TYPE.read(state, NAME).orElse(Journal.EMPTY);
+    }
+
     ClusterNode node() throws IOException {
         return nodes.get()
                 .orElseThrow(

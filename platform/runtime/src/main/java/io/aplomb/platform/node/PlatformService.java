@@ -15,6 +15,7 @@ import io.aplomb.linux.TcpTable;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.plan.Backlog;
+import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -105,6 +106,16 @@ public final class PlatformService implements DaemonService {
     /** Returns the work that a state has for the machines that have been offline. */
     public static Backlog backlog(ClusterState state) throws IOException {
         return JournalStore.read(state, RunValue.BACKLOG);
+    }
+
+    /** Returns a shared value as a state has it. */
+    public static <T> T read(ClusterState state, RunValue<T> value) throws IOException {
+        return JournalStore.read(state, value);
+    }
+
+    /** Returns the journal of a state. */
+    public static Journal journal(ClusterState state) {
+        return JournalStore.journal(state);
     }
 
     @Override

@@ -13,7 +13,8 @@ import java.nio.file.Path;
 
 /** The copy of a release from another machine, for one that has missed its upload. */
 public record ReleaseTransfer(MachineStreams streams) {
-    static final Operation<Artifact, Empty> SEND =
+    /** The stream that carries a release. */
+    public static final Operation<Artifact, Empty> SEND =
             Operation.of("platform.send-release", Artifact.class);
 
     /** The time for which the other machine may send nothing. */

@@ -148,6 +148,8 @@ final class FakeCluster implements Cluster {
     /** The former members whose keys are still accepted. */
     final Set<String> keyHolders = new HashSet<>();
 
+    SiteStatus.Standby standbySite = SiteStatus.Standby.UNKNOWN;
+
     Optional<Maintenance> maintenance = Optional.empty();
     private String name = "";
     final Map<String, String> addresses = new LinkedHashMap<>();
@@ -414,7 +416,8 @@ final class FakeCluster implements Cluster {
                                                 1,
                                                 "",
                                                 List.of(),
-                                                List.of())
+                                                List.of(),
+                                                standbySite)
                                         : null);
         return new PlatformSnapshot(
                 nowMs, name, self, cluster, addresses.keySet().stream().map(this::status).toList());

@@ -545,6 +545,36 @@ final class FakeData {
         }
 
         @Override
+        public void continueJobs(DestinationSpec spec, JobSpec[] wanted) throws IOException {
+            cluster.change(
+                    "backup continue " + spec.name(),
+                    () -> {
+                        destinations.put(spec.name(), spec.access());
+                        for (JobSpec job : wanted) {
+                            jobs.put(job.name(), job);
+                            backedUp.add(job.name());
+                        }
+                    });
+        }
+
+        @Override
+        public void leaveDestination(String name) throws IOException {
+            cluster.change(
+                    "backup leave " + name,
+                    () -> {
+                        jobs.values().removeIf(job -> job.destination().equals(name));
+                        destinations.remove(name);
+                    });
+        }
+
+        @Override
+        public void changeSource(String job, String source) {
+            jobs.computeIfPresent(
+                    job,
+                    (_, known) -> new JobSpec(job, source, known.destination(), known.options()));
+        }
+
+        @Override
         public void removeJob(String name) throws IOException {
             cluster.change(
                     "backup remove " + name,
@@ -633,6 +663,11 @@ final class FakeData {
         @Override
         public void configure(Map<String, String> options) throws IOException {
             cluster.change("site set " + options, () -> siteOptions.putAll(options));
+        }
+
+        @Override
+        public boolean drill() {
+            throw new AssertionError("apply runs no drill");
         }
 
         @Override

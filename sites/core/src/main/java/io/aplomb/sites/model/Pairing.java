@@ -115,13 +115,16 @@ public record Pairing(
     public Pairing withEvent(long nowMs, Kind kind, String text) {
         List<SiteEvent> all = new ArrayList<>(history);
         all.add(new SiteEvent(nextAttempt(), nowMs, kind, text));
-        return new Pairing(
-                link,
-                ticket,
-                progress,
-                configuration,
-                alerts,
-                writes,
-                all.subList(Math.max(0, all.size() - MAX_HISTORY), all.size()));
+        if (all.size() > MAX_HISTORY) {
+            all.remove(lastDrill().equals(Optional.of(all.getFirst())) ? 1 : 0);
+        }
+        return new Pairing(link, ticket, progress, configuration, alerts, writes, all);
+    }
+
+    /** Returns the result of this site's last drill, which the history always keeps. */
+    public Optional<SiteEvent> lastDrill() {
+        return history.reversed().stream()
+                .filter(event -> event.kind() == Kind.DRILL || event.kind() == Kind.DRILL_FAILED)
+                .findFirst();
     }
 }

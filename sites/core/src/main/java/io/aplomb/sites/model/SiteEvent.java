@@ -35,8 +35,9 @@ public record SiteEvent(long number, long timeMs, Kind kind, String text) {
         REACHABLE,
         LAGGING,
         CAUGHT_UP,
-        /** A drill has ended. */
+        /** A drill has passed. */
         DRILL,
+        DRILL_FAILED,
         /** A kind that a later release has added. */
         UNKNOWN;
 

@@ -12,7 +12,9 @@ public enum SiteOption implements Setting {
     SWITCHOVER_TIMEOUT(
             "120", ValueSyntax.COUNT, "the seconds after which a switchover is cancelled"),
     ENTRY_ADDRESS(
-            "", ValueSyntax.ADDRESS_OR_EMPTY, "the IP address at which clients reach this site"),
+            "",
+            ValueSyntax.ADDRESSES_OR_EMPTY,
+            "the IP addresses at which clients reach this site"),
     ENTRY_HOOK("", ValueSyntax.ANY_PATH_OR_EMPTY, "a program that sends the clients to this site"),
     DNS_NAME("", ValueSyntax.NAME_OR_EMPTY, "the name that is given the entry address"),
     DNS_SERVER(
@@ -26,6 +28,10 @@ public enum SiteOption implements Setting {
             ValueSyntax.NAME_OR_EMPTY,
             "the TSIG key, as NAME or ALGORITHM:NAME; the default is hmac-sha256"),
     DNS_SECRET("", ValueSyntax.NAME_OR_EMPTY, "the secret that holds the key, in Base64"),
+    DRILL_EVERY(
+            "off",
+            ValueSyntax.INTERVAL_OR_OFF,
+            "the interval at which a standby site runs a drill"),
     DRILL_RESOURCE(
             "",
             ValueSyntax.NAME_OR_EMPTY,

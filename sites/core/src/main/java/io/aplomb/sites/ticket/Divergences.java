@@ -85,6 +85,27 @@ public final class Divergences {
         return next;
     }
 
+    /**
+     * Returns the last state of a site that has unlinked the other, after an answer of that site.
+     * If that has a later ticket, an administrator has made it active by hand, and it goes on
+     * writing.
+     */
+    public static Pairing answered(Pairing former, Situation.Peer peer, long nowMs) {
+        if (peer.ticket().equals(former.ticket())) {
+            return merged(former, peer, nowMs);
+        }
+        if (!peer.ticket().supersedes(former.ticket())
+                || former.alerts().contains(Kind.BOTH_WROTE)) {
+            return former;
+        }
+        return former.withAlert(Kind.BOTH_WROTE, true)
+                .withEvent(
+                        nowMs,
+                        Kind.BOTH_WROTE,
+                        "%s has been made active in epoch %d, so both sites accept writes"
+                                .formatted(former.peerName(), peer.ticket().epoch()));
+    }
+
     /** Returns the record to which the data belongs that this site sets aside now, if any. */
     public static Optional<Divergence> current(Pairing site) {
         return site.writes().divergences().reversed().stream()
@@ -128,7 +149,7 @@ public final class Divergences {
                     next.withEvent(
                             nowMs,
                             Kind.BOTH_WROTE,
-                            "%s; what only %s has is set aside"
+                            "%s; %s has writes that the other site lacks"
                                     .formatted(now.periodText(), now.site()));
         }
         for (String key : now.places().keySet()) {

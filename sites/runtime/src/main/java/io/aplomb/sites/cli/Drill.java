@@ -13,6 +13,7 @@ import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.Application;
 import io.aplomb.sites.node.LocalItems;
 import io.aplomb.sites.node.SiteDatabase;
+import io.aplomb.sites.node.SitePlatform;
 import io.aplomb.sites.node.SiteStatuses;
 import io.aplomb.storage.mirror.node.SiteMirror;
 import java.io.IOException;
@@ -47,6 +48,7 @@ final class Drill {
      * @param rpoMs the greatest of these lags
      * @param copyMs the time for the copies, which a real takeover does not need
      * @param rtoMs the time from then until the application served
+     * @param applications the result for each of the platform's applications
      * @param check the output of the check
      */
     record Result(
@@ -55,6 +57,7 @@ final class Drill {
             long rpoMs,
             long copyMs,
             long rtoMs,
+            List<String> applications,
             String check) {}
 
     Drill(SiteCall call) throws CommandFailure, IOException, InterruptedException {
@@ -65,40 +68,59 @@ final class Drill {
     }
 
     int run() throws CommandFailure, IOException, InterruptedException {
+        if (call.arguments().has("--end")) {
+            checkResource();
+            end();
+            return 0;
+        }
+        Result result = rehearse(call.arguments().has("--keep"));
+        call.print(result, text(result));
+        return result.passed() ? 0 : 1;
+    }
+
+    private void checkResource() throws CommandFailure {
         if (!resource.isEmpty()
                 && (items.application().find(resource).isEmpty()
                         || items.application().resources().contains(resource))) {
             throw CommandFailure.because(
                     "drill-resource must name a resource that does not follow the ticket");
         }
-        if (call.arguments().has("--end")) {
-            end();
-            return 0;
-        }
+    }
+
+    /**
+     * Runs a drill, and records its result, also if it cannot be completed.
+     *
+     * @param keep whether the copies and their servers stay
+     */
+    Result rehearse(boolean keep) throws CommandFailure, IOException, InterruptedException {
+        checkResource();
         if (site.step() != Step.STANDBY) {
             throw CommandFailure.because(
                     "a drill runs at the standby site; this one is " + site.step().label());
         }
-        end();
         try {
-            Result result = rehearse();
-            String summary =
-                    "%s; RPO %s, RTO %s"
-                            .formatted(
-                                    result.passed() ? "passed" : "failed",
-                                    seconds(result.rpoMs()),
-                                    seconds(result.rtoMs()));
-            call.store()
-                    .commit(
-                            known ->
-                                    known.withEvent(
-                                            System.currentTimeMillis(),
-                                            SiteEvent.Kind.DRILL,
-                                            summary));
-            call.print(result, text(result));
-            return result.passed() ? 0 : 1;
+            end();
+            Result result = measure();
+            String times =
+                    "RPO %s, RTO %s".formatted(seconds(result.rpoMs()), seconds(result.rtoMs()));
+            record(
+                    result.passed(),
+                    result.passed()
+                            ? times
+                            : String.join(
+                                    "; ",
+                                    result.applications().isEmpty()
+                                            ? List.of(times)
+                                            : result.applications()));
+            return result;
+        } catch (CommandFailure failed) {
+            record(false, failed.reason());
+            throw failed;
+        } catch (IOException failed) {
+            record(false, String.valueOf(failed.getMessage()));
+            throw failed;
         } finally {
-            if (call.arguments().has("--keep")) {
+            if (keep) {
                 call.progress("The copies stay until: aplomb site drill --end");
             } else {
                 end();
@@ -106,7 +128,24 @@ final class Drill {
         }
     }
 
-    private Result rehearse() throws CommandFailure, IOException, InterruptedException {
+    /** A drill that a move has ended has no result. */
+    private void record(boolean passed, String detail)
+            throws CommandFailure, IOException, InterruptedException {
+        String text = (passed ? "passed; " : "failed; ") + detail.lines().findFirst().orElse("");
+        SiteEvent.Kind kind = passed ? SiteEvent.Kind.DRILL : SiteEvent.Kind.DRILL_FAILED;
+        call.store()
+                .commit(
+                        known ->
+                                isMoving(known)
+                                        ? known
+                                        : known.withEvent(System.currentTimeMillis(), kind, text));
+    }
+
+    private Result measure() throws CommandFailure, IOException, InterruptedException {
+        List<String> obstacles = call.sites().member().platformObstacles(site);
+        if (!obstacles.isEmpty()) {
+            throw CommandFailure.because(String.join("; ", obstacles));
+        }
         List<SiteCopy> copies =
                 call.sites().member().measureNow(site).stream()
                         .filter(SiteStatuses::isData)
@@ -120,19 +159,38 @@ final class Drill {
         List<Start> starts = copy();
         long copiedNs = System.nanoTime();
         start(starts);
+        SitePlatform.Checks applications = startApplications(starts);
         long servedNs = System.nanoTime();
         Optional<ProcessRunner.Result> check = check();
         requireStandby();
         return new Result(
-                check.stream().allMatch(each -> each.status() == 0),
+                applications.passed() && check.stream().allMatch(each -> each.status() == 0),
                 copies,
                 copies.stream().mapToLong(SiteCopy::lagMs).max().orElse(0),
                 TimeUnit.NANOSECONDS.toMillis(copiedNs - startNs),
                 TimeUnit.NANOSECONDS.toMillis(servedNs - copiedNs),
+                applications.results(),
                 check.map(each -> each.output().strip()).orElse(""));
     }
 
-    private record Start(DrillServer server, String node, String directory) {}
+    /** The administrator's own resource takes the place of the platform's applications. */
+    private SitePlatform.Checks startApplications(List<Start> starts)
+            throws CommandFailure, IOException, InterruptedException {
+        if (!resource.isEmpty()) {
+            return new SitePlatform.Checks(true, List.of());
+        }
+        SitePlatform platform = items.services().platform();
+        for (String id :
+                platform.addDrillResources(
+                        starts.stream().collect(Collectors.toMap(Start::set, Start::node)))) {
+            call.progress("starting " + id);
+            stopAtTakeover(id);
+            call.resources().run("resource", "enable", id);
+        }
+        return platform.checkDrill();
+    }
+
+    private record Start(String set, DrillServer server, String node, String directory) {}
 
     /**
      * Copies the databases and directories for the drill. The directories are copied meanwhile, so
@@ -155,7 +213,11 @@ final class Drill {
                         "copying %s on %s"
                                 .formatted(PartNames.of("database", each.getKey()), node));
                 starts.add(
-                        new Start(server(each.getKey()), node, server(each.getKey()).copy(node)));
+                        new Start(
+                                each.getKey(),
+                                server(each.getKey()),
+                                node,
+                                server(each.getKey()).copy(node)));
             }
             items.directories()
                     .keySet()
@@ -213,9 +275,12 @@ final class Drill {
                         "id=" + CONSTRAINT + id);
     }
 
+    private boolean isMoving(Pairing now) {
+        return now.step() == Step.DRAINED || now.ticket().epoch() != site.ticket().epoch();
+    }
+
     private void requireStandby() throws CommandFailure, IOException {
-        Pairing now = call.store().pairing();
-        if (now.step() == Step.DRAINED || now.ticket().epoch() != site.ticket().epoch()) {
+        if (isMoving(call.store().pairing())) {
             throw CommandFailure.because("the drill has ended, because the ticket is moving");
         }
     }
@@ -234,6 +299,7 @@ final class Drill {
 
     /** Removes whatever a drill has left, also one that was interrupted. */
     private void end() throws CommandFailure, IOException, InterruptedException {
+        items.services().platform().removeDrillResources();
         if (items.application()
                 .find(resource)
                 .filter(each -> !Application.isDisabled(each))
@@ -277,16 +343,19 @@ final class Drill {
                 List.of(
                         "RTO:",
                         seconds(result.rtoMs())
-                                + (resource.isEmpty()
+                                + (resource.isEmpty() && result.applications().isEmpty()
                                         ? ", without the application; set drill-resource"
                                         : ", without the entry point")));
         rows.add(List.of("Copies:", seconds(result.copyMs())));
-        rows.add(
-                List.of(
-                        "Check:",
-                        checked
-                                ? String.join(" ", result.check().lines().toList())
-                                : "none; set drill-check"));
+        result.applications().forEach(text -> rows.add(List.of("Application:", text)));
+        if (checked || result.applications().isEmpty()) {
+            rows.add(
+                    List.of(
+                            "Check:",
+                            checked
+                                    ? String.join(" ", result.check().lines().toList())
+                                    : "none; set drill-check"));
+        }
         return TextTable.of(rows);
     }
 

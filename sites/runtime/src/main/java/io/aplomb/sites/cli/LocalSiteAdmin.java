@@ -103,6 +103,21 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
             items.remove(each);
         }
         items.removeCheck();
+        boolean isStandby =
+                call.sites()
+                        .member()
+                        .recentReport()
+                        .filter(
+                                peer ->
+                                        peer.state().ticket().equals(site.ticket())
+                                                && peer.state()
+                                                        .writes()
+                                                        .divergences()
+                                                        .equals(site.writes().divergences()))
+                        .isPresent();
+        if (site.step().holdsTicket() && !isStandby) {
+            call.store().former().update(_ -> Optional.of(site));
+        }
         call.store().delete();
         call.progress(
                 "No data was deleted. If %s still exists, run there: aplomb site unlink"
@@ -140,6 +155,11 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
         if (problem.isPresent()) {
             throw CommandFailure.because(problem.get());
         }
+    }
+
+    @Override
+    public boolean drill() throws CommandFailure, IOException, InterruptedException {
+        return new Drill(call).rehearse(false).passed();
     }
 
     @Override

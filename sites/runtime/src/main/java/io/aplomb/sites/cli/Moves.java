@@ -206,6 +206,7 @@ final class Moves {
             return List.of(site.peerName() + " does not answer");
         }
         obstacles.addAll(call.sites().member().differences(site, peer.get()));
+        obstacles.addAll(call.sites().member().platformObstacles(site));
         List<Item> items =
                 site.step().holdsTicket() ? site.configuration().items() : peer.get().items();
         for (Item item :
@@ -373,6 +374,10 @@ final class Moves {
             call.progress(
                     "The copies end at different times, so a row may refer to a file that has not arrived.");
         }
+        call.sites()
+                .member()
+                .platformObstacles(site)
+                .forEach(obstacle -> call.progress("Warning: " + obstacle));
         call.progress("When %s returns, what only it has is set aside.".formatted(site.peerName()));
         if (data.stream().anyMatch(each -> each.lagMs() < 0) && !consent.allowIncomplete()) {
             throw CommandFailure.because(

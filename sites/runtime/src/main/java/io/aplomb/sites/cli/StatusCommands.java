@@ -40,6 +40,9 @@ final class StatusCommands {
                                 .formatted(status.holder(), status.epoch(), status.lease())));
         status.copies()
                 .forEach(each -> rows.add(List.of("Lag:", each.subject() + " " + each.lagText())));
+        if (!status.standby().drill().isEmpty()) {
+            rows.add(List.of("Last drill:", status.standby().drill()));
+        }
         status.problems().forEach(each -> rows.add(List.of("Problem:", each)));
         return TextTable.of(rows);
     }
@@ -59,7 +62,29 @@ final class StatusCommands {
     }
 
     static int acknowledge(SiteCall call) throws CommandFailure, IOException, InterruptedException {
-        if (call.pairing().writes().unacknowledged().isEmpty()) {
+        call.tool().cluster().committedState();
+        boolean ofFormerSite =
+                call.store()
+                        .former()
+                        .update(
+                                known ->
+                                        known.filter(
+                                                        former ->
+                                                                !former.alerts()
+                                                                        .contains(
+                                                                                SiteEvent.Kind
+                                                                                        .BOTH_WROTE))
+                                                .map(
+                                                        former ->
+                                                                Divergences.acknowledged(
+                                                                        former,
+                                                                        System
+                                                                                .currentTimeMillis())))
+                        .changed();
+        if (ofFormerSite && call.store().find().isEmpty()) {
+            return 0;
+        }
+        if (!ofFormerSite && call.pairing().writes().unacknowledged().isEmpty()) {
             call.progress("There is nothing to acknowledge.");
         }
         call.store().commit(known -> Divergences.acknowledged(known, System.currentTimeMillis()));

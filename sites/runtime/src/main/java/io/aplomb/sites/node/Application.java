@@ -30,6 +30,11 @@ public record Application(ClusterState state, List<String> resources) {
         return isGranted(TICKET);
     }
 
+    /** Returns whether the servers of a drill may run. */
+    public boolean hasDrill() {
+        return isGranted(DRILL_TICKET);
+    }
+
     boolean isGranted(String ticket) {
         return state.cib().childOrEmpty("status").childOrEmpty("tickets").children().stream()
                 .anyMatch(
@@ -56,6 +61,19 @@ public record Application(ClusterState state, List<String> resources) {
                 .instances()
                 .stream()
                 .anyMatch(each -> ids.contains(each.resource()) && !each.nodes().isEmpty());
+    }
+
+    /**
+     * Returns the resources that depend on the ticket of a drill, other than its database servers.
+     */
+    Application ofDrill() {
+        return new Application(
+                state,
+                state.configuration().childOrEmpty("constraints").children("rsc_ticket").stream()
+                        .filter(constraint -> DRILL_TICKET.equals(constraint.attribute("ticket")))
+                        .map(constraint -> constraint.attribute("rsc", ""))
+                        .filter(id -> !id.endsWith("-drill-clone"))
+                        .toList());
     }
 
     /** Returns the resources that exist and are enabled. */

@@ -33,6 +33,8 @@ final class Coordinator {
     private final Clock clock;
     private long entryFailedAtMs;
     private String entryProblem = "";
+    private boolean entryMoved;
+    private long currentAtMs;
     private long lagKnownAtMs;
 
     Coordinator(SiteMember member, SiteStore store) {
@@ -40,6 +42,7 @@ final class Coordinator {
         this.store = store;
         this.clock = member.clock();
         this.lagKnownAtMs = clock.monotonicMs();
+        this.currentAtMs = lagKnownAtMs;
         this.entryFailedAtMs = lagKnownAtMs - ENTRY_RETRY_MS;
     }
 
@@ -52,6 +55,8 @@ final class Coordinator {
         Pairing site = store.pairing();
         long stepAgeMs = member.stepAgeMs(site);
         if (!member.isCoordinator()) {
+            entryMoved = false;
+            currentAtMs = clock.monotonicMs();
             return;
         }
         LeaseState lease = member.lease(site.ticket());
@@ -63,6 +68,15 @@ final class Coordinator {
                         .filter(each -> each.state().ticket().epoch() == site.ticket().epoch());
         Reconciler round = new Reconciler(site, member.items(site), peer, stepAgeMs);
         List<String> problems = new ArrayList<>(round.run());
+        boolean done = round.isDone();
+        if (site.step() == Step.STARTING) {
+            // The other site serves nothing, so clients lose nothing if they come to one that
+            // serves in part.
+            boolean late = stepAgeMs >= site.configuration().millis(SiteOption.SWITCHOVER_TIMEOUT);
+            done = (done || late) && moveEntryPoint(site, problems) && done;
+        } else {
+            entryMoved = false;
+        }
         Situation situation =
                 new Situation(
                         lease,
@@ -70,8 +84,7 @@ final class Coordinator {
                         member.silentMs(),
                         member.answerSince(clock.monotonicMs() - stepAgeMs),
                         stepAgeMs,
-                        round.isDone()
-                                && (site.step() != Step.STARTING || moveEntryPoint(site, problems)),
+                        done,
                         round.drained(),
                         member.isComplete(site));
         Pairing next = withAlerts(withPlaces(Decisions.next(site, situation, clock.wallMs())));
@@ -83,9 +96,13 @@ final class Coordinator {
 
     private boolean moveEntryPoint(Pairing site, List<String> problems)
             throws InterruptedException {
+        if (entryMoved) {
+            return true;
+        }
         if (clock.monotonicMs() - entryFailedAtMs >= ENTRY_RETRY_MS) {
             try {
                 new EntryPoint(site, member.secrets()).move();
+                entryMoved = true;
                 return true;
             } catch (IOException failed) {
                 entryFailedAtMs = clock.monotonicMs();
@@ -133,10 +150,16 @@ final class Coordinator {
                                         "the lag of %s is %s"
                                                 .formatted(each.subject(), each.lagText()))
                         .toList();
+        StandbyReadiness readiness = member.standbyReadiness(site);
+        boolean behind = !site.step().holdsTicket() && readiness.isBehind();
+        currentAtMs = behind ? currentAtMs : clock.monotonicMs();
+        if (clock.monotonicMs() - currentAtMs > limitMs) {
+            return raised(next, Kind.LAGGING, readiness.obstacles().getFirst());
+        }
         if (!late.isEmpty()) {
             return raised(next, Kind.LAGGING, String.join("; ", late));
         }
-        return known && (!copies.isEmpty() || site.step().holdsTicket())
+        return known && !behind && (!copies.isEmpty() || site.step().holdsTicket())
                 ? cleared(next, Kind.LAGGING, Kind.CAUGHT_UP, "no copy lags")
                 : next;
     }

@@ -83,14 +83,26 @@ public record EntryPoint(Pairing site, SecretStore secrets) {
                     "key %s %s".formatted(key.contains(":") ? key : "hmac-sha256:" + key, secret));
         }
         String name = option(SiteOption.DNS_NAME);
-        String address = option(SiteOption.ENTRY_ADDRESS);
-        String type = address.contains(":") ? "AAAA" : "A";
-        lines.add("update delete %s %s".formatted(name, type));
-        lines.add(
-                "update add %s %s %s %s"
-                        .formatted(name, option(SiteOption.DNS_TTL), type, address));
+        List<String> addresses = List.of(option(SiteOption.ENTRY_ADDRESS).split(",", -1));
+        addresses.stream()
+                .map(EntryPoint::recordType)
+                .distinct()
+                .forEach(type -> lines.add("update delete %s %s".formatted(name, type)));
+        for (String address : addresses) {
+            lines.add(
+                    "update add %s %s %s %s"
+                            .formatted(
+                                    name,
+                                    option(SiteOption.DNS_TTL),
+                                    recordType(address),
+                                    address));
+        }
         lines.add("send\n");
         return String.join("\n", lines);
+    }
+
+    private static String recordType(String address) {
+        return address.contains(":") ? "AAAA" : "A";
     }
 
     private static void run(String description, ProcessRunner runner)

@@ -6,7 +6,6 @@ import io.aplomb.host.time.Loop;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
-import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.ticket.Situation;
 import io.aplomb.storage.mirror.Direction;
@@ -36,6 +35,7 @@ final class Reconciler {
     private final LocalItems items;
     private final Optional<SiteReport> peer;
     private final List<String> problems = new ArrayList<>();
+    private final List<String> unserved = new ArrayList<>();
 
     /**
      * Creates the round.
@@ -69,6 +69,10 @@ final class Reconciler {
         }
         for (Map.Entry<String, SiteDatabase> each : items.databases().entrySet()) {
             attempt(() -> direct(each.getKey(), each.getValue()));
+        }
+        if (site.step() == Step.STARTING) {
+            unserved.addAll(items.services().platform().unserved(items.application().missing()));
+            problems.addAll(unserved);
         }
         return problems;
     }
@@ -116,10 +120,7 @@ final class Reconciler {
      * the port of the real one.
      */
     private boolean awaitsDrill() {
-        String resource = site.configuration().text(SiteOption.DRILL_RESOURCE);
-        return !resource.isEmpty()
-                && stepAgeMs < DRILL_LIMIT_MS
-                && new Application(items.node().state(), List.of(resource)).isRunning();
+        return stepAgeMs < DRILL_LIMIT_MS && items.application().ofDrill().isRunning();
     }
 
     private void direct(String name, SiteDatabase database)
@@ -176,8 +177,7 @@ final class Reconciler {
                     items.databases().values().stream().allMatch(SiteDatabase::isServing)
                             && areWritable()
                             && !awaitsDrill();
-            case STARTING ->
-                    items.application().isGranted() && items.application().missing().isEmpty();
+            case STARTING -> items.application().isGranted() && unserved.isEmpty();
             case STOPPING -> items.application().isStopped();
             case FREEZING ->
                     items.databases().values().stream().allMatch(SiteDatabase::hasStopped)
@@ -202,6 +202,7 @@ final class Reconciler {
     Optional<Map<String, Long>> drained() {
         if (frozenAttempt().isEmpty()
                 || site.step() != Step.STANDBY
+                || !items.services().platform().hasCopied(frozenAttempt().get())
                 || !SiteStatuses.missingItems(
                                 site.configuration().items(), peer.orElseThrow().items())
                         .isEmpty()) {

@@ -20,7 +20,8 @@ public record Services(
         Transport transport,
         LocalServers databases,
         ConfigurationFiles files,
-        Verdicts verdicts) {
+        Verdicts verdicts,
+        SitePlatform platform) {
 
     /** The database servers of this machine. */
     public interface LocalServers {

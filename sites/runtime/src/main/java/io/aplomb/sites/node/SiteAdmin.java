@@ -46,6 +46,12 @@ public interface SiteAdmin {
     void configure(Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException;
 
+    /**
+     * Rehearses a takeover at a standby site, records the result, and returns whether the drill has
+     * passed.
+     */
+    boolean drill() throws CommandFailure, IOException, InterruptedException;
+
     /** Moves the ticket to a site without a loss, and waits until that site serves. */
     void switchOver(String site) throws CommandFailure, IOException, InterruptedException;
 

@@ -32,6 +32,9 @@ public record SiteAdminClient(AdminChannel channel) implements SiteAdmin {
     private static final Operation<Takeover.Consent, Takeover> TAKE_OVER =
             new Operation<>("site-admin.take-over", Takeover.Consent.class, Takeover.class);
 
+    private static final Operation<Empty, Boolean> DRILL =
+            new Operation<>("site-admin.drill", Empty.class, Boolean.class);
+
     private record NewItem(ItemSpec spec, List<String> overwrite) {}
 
     private record Settings(Map<String, String> values) {}
@@ -45,6 +48,7 @@ public record SiteAdminClient(AdminChannel channel) implements SiteAdmin {
         handlers.onVoid(UNLINK, (admin, _) -> admin.unlink());
         handlers.onVoid(CONFIGURE, (admin, request) -> admin.configure(request.values()));
         handlers.onVoid(SWITCH_OVER, SiteAdmin::switchOver);
+        handlers.on(DRILL, (admin, _) -> admin.drill());
         handlers.on(TAKE_OVER, SiteAdmin::takeOver);
     }
 
@@ -87,5 +91,10 @@ public record SiteAdminClient(AdminChannel channel) implements SiteAdmin {
     @Override
     public Takeover takeOver(Takeover.Consent consent) throws CommandFailure, IOException {
         return channel.call(TAKE_OVER, consent);
+    }
+
+    @Override
+    public boolean drill() throws CommandFailure, IOException {
+        return channel.call(DRILL, Operation.EMPTY);
     }
 }

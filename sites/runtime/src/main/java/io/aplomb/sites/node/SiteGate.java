@@ -37,6 +37,11 @@ public record SiteGate(ClusterNode node, Path state) {
         return permission(new Item(Item.Kind.DIRECTORY, name));
     }
 
+    /** Returns the permission to write to what a secret opens, such as a repository. */
+    public WritePermission secret(String name) {
+        return permission(new Item(Item.Kind.SECRET, name));
+    }
+
     private WritePermission permission(Item item) {
         Optional<Pairing> site =
                 new SiteStore(node)

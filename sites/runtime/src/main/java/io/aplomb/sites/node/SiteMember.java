@@ -74,6 +74,7 @@ public final class SiteMember {
     private final Loop arbitration;
     private final Loop guarding;
     private final Loop coordination;
+    private final Loop copying;
     private final List<Loop> loops;
     private boolean startForgotten; // confined to the guard
     private volatile Pairing seen;
@@ -113,6 +114,7 @@ public final class SiteMember {
         this.coordination =
                 environment.loop(
                         "site-coordinator", new Coordinator(this, store)::run, this::pauseMs);
+        this.copying = environment.loop("site-texts", this::copy, () -> PAUSE_MS);
         StartupCheck startup = new StartupCheck(this, gate, services);
         this.loops =
                 List.of(
@@ -126,7 +128,7 @@ public final class SiteMember {
                                 () -> startup.hasPassed() ? PAUSE_MS : GUARD_PAUSE_MS),
                         environment.loop("site-members", this::askMembers, () -> PAUSE_MS),
                         environment.loop("site-lag", this::measure, () -> PAUSE_MS),
-                        environment.loop("site-texts", this::copyTexts, () -> PAUSE_MS));
+                        copying);
     }
 
     /** A full or failed disk must not keep the lease from being enforced. */
@@ -238,10 +240,27 @@ public final class SiteMember {
                 items.copiedTexts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
                 texts.copiedStamps(),
                 ownCopies(),
-                new SiteReport.Readiness(
-                        !items.application().enabled().isEmpty(),
-                        SafetySettings.of(node.state().cib()).settings().daemonTimeoutMs()),
+                readiness(site),
                 renewed);
+    }
+
+    private SiteReport.Readiness readiness(Pairing site) {
+        return new SiteReport.Readiness(
+                !items(site).application().enabled().isEmpty(),
+                SafetySettings.of(node.state().cib()).settings().daemonTimeoutMs(),
+                services.platform().report(),
+                SiteReport.LastDrill.of(site),
+                false);
+    }
+
+    StandbyReadiness standbyReadiness(Pairing site) {
+        return new StandbyReadiness(
+                site, readiness(site), report.map(last -> last.value().readiness()));
+    }
+
+    /** Returns why the standby site's platform would not work after a move. */
+    public List<String> platformObstacles(Pairing site) {
+        return standbyReadiness(site).obstacles();
     }
 
     private void exchange() throws IOException, InterruptedException {
@@ -325,6 +344,7 @@ public final class SiteMember {
         }
         if (advanced) {
             coordination.wake();
+            copying.wake();
         }
     }
 
@@ -600,13 +620,16 @@ public final class SiteMember {
         return found;
     }
 
-    private void copyTexts() throws IOException, InterruptedException {
+    private void copy() throws IOException, InterruptedException {
         Pairing site = store.pairing();
-        Optional<SiteReport> source =
-                recentReport().filter(each -> each.state().progress().step().holdsTicket());
-        if (source.isPresent() && isCoordinator() && !site.step().holdsTicket()) {
-            texts.update(items(site), source.get(), item -> callPeer(Sites.TEXT, item));
+        SiteReport peer = recentReport().orElse(null);
+        if (peer == null || !isCoordinator()) {
+            return;
         }
+        if (peer.state().progress().step().holdsTicket() && !site.step().holdsTicket()) {
+            texts.update(items(site), peer, item -> callPeer(Sites.TEXT, item));
+        }
+        services.platform().coordinate(site, peer);
     }
 
     /** Returns the other site's last report, unless it is old. */
@@ -633,7 +656,7 @@ public final class SiteMember {
      * Returns why the step does not advance, and why the other site or the arbitrator is not heard.
      */
     List<String> problems(Pairing site) {
-        List<String> problems = new ArrayList<>(List.of(coordination.problem()));
+        List<String> problems = new ArrayList<>(List.of(coordination.problem(), copying.problem()));
         if (recentReport().isEmpty() && !exchange.problem().isEmpty()) {
             problems.add("%s does not answer: %s".formatted(site.peerName(), exchange.problem()));
         }

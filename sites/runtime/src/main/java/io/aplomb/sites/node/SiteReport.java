@@ -4,11 +4,17 @@ import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import io.aplomb.databases.model.SetSummary;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Link;
+import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Site;
+import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.ticket.Situation;
 import io.aplomb.storage.mirror.MirrorSummary;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The message that the sites exchange, in both directions. Immutable.
@@ -43,8 +49,37 @@ public record SiteReport(
      *
      * @param hasApplication whether it has added a resource that is enabled
      * @param daemonTimeoutMs its property {@code daemon-timeout}
+     * @param unlinked whether it has ended the link, and only reports its last ticket
      */
-    public record Readiness(boolean hasApplication, long daemonTimeoutMs) {}
+    public record Readiness(
+            boolean hasApplication,
+            long daemonTimeoutMs,
+            Optional<SitePlatform.Report> platform,
+            Optional<LastDrill> drill,
+            boolean unlinked) {
+        /** Version 1.0.0-rc2 sends neither a platform nor a drill. */
+        public Readiness {
+            platform = Objects.requireNonNullElse(platform, Optional.empty());
+            drill = Objects.requireNonNullElse(drill, Optional.empty());
+        }
+    }
+
+    /** The result of a site's last drill. */
+    public record LastDrill(long timeMs, boolean passed, String summary) {
+        static Optional<LastDrill> of(Pairing site) {
+            return site.lastDrill()
+                    .map(
+                            event ->
+                                    new LastDrill(
+                                            event.timeMs(),
+                                            event.kind() == SiteEvent.Kind.DRILL,
+                                            event.text()));
+        }
+
+        String text() {
+            return Instant.ofEpochMilli(timeMs).truncatedTo(ChronoUnit.SECONDS) + " " + summary;
+        }
+    }
 
     /** Returns whether it comes from the site's coordinator. */
     boolean isAuthoritative() {

@@ -33,13 +33,23 @@ public final class SiteStatuses {
                             ? "the lease has expired, so this site writes nothing"
                             : "this site has been down, and writes nothing until %s answers; if that is off: aplomb site failover --confirm off:%1$s"
                                     .formatted(site.peerName()));
-        } else if (site.step() == Step.STARTING) {
-            member.items(site)
-                    .application()
-                    .missing()
-                    .forEach(id -> problems.add("the resource %s has not started".formatted(id)));
         }
-        report.ifPresent(each -> problems.addAll(member.differences(site, each.value())));
+        if (member.recentReport()
+                .filter(peer -> peer.state().progress().step() == Step.STARTING)
+                .isPresent()) {
+            problems.add(
+                    "%s has the ticket but is still starting, so clients may still be sent here"
+                            .formatted(site.peerName()));
+        }
+        StandbyReadiness readiness = member.standbyReadiness(site);
+        if (report.filter(last -> last.value().readiness().unlinked()).isPresent()) {
+            problems.addFirst(
+                    "%s is active and has ended the link; save the data that you need from here, and run: aplomb site unlink"
+                            .formatted(site.peerName()));
+        } else {
+            report.ifPresent(each -> problems.addAll(member.differences(site, each.value())));
+            problems.addAll(readiness.problems());
+        }
         for (SiteCopy each : copies) {
             if (!each.problem().isEmpty()) {
                 problems.add("%s: %s".formatted(each.subject(), each.problem()));
@@ -48,9 +58,7 @@ public final class SiteStatuses {
             }
         }
         for (Divergence each : site.writes().unacknowledged()) {
-            problems.add(
-                    "%s; examine what %s sets aside, and then run: aplomb site acknowledge"
-                            .formatted(each.periodText(), each.site()));
+            problems.add(bothWrote(each));
             each.places().keySet().forEach(key -> problems.add(each.placeText(key)));
         }
         return new SiteStatus(
@@ -64,7 +72,13 @@ public final class SiteStatuses {
                 site.ticket().epoch(),
                 terms(site),
                 copies,
-                problems);
+                problems,
+                readiness.status());
+    }
+
+    static String bothWrote(Divergence divergence) {
+        return "%s; examine what only %s has, and then run: aplomb site acknowledge"
+                .formatted(divergence.periodText(), divergence.site());
     }
 
     private static SiteStep step(Step step) {

@@ -90,6 +90,14 @@ public record SiteStore(ClusterNode node) {
         }
     }
 
+    /**
+     * Returns the last state before the link was ended, which is kept while the other site may be
+     * writing.
+     */
+    public ReplicatedValue<Pairing> former() {
+        return new ReplicatedValue<>(node, TYPE, "former");
+    }
+
     /** Removes the state. */
     public void delete() throws IOException, InterruptedException {
         value().remove();
@@ -152,6 +160,7 @@ public record SiteStore(ClusterNode node) {
                     LAGGING,
                     CAUGHT_UP,
                     DRILL,
+                    DRILL_FAILED,
                     UNKNOWN ->
                     null;
         };

@@ -108,7 +108,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     private volatile @Nullable Attachment attachment;
     private volatile @Nullable SiteMember member;
 
-    private record Attachment(ClusterNode node, Services services) {}
+    private record Attachment(ClusterNode node, Services services, FormerSite former) {}
 
     /**
      * Creates the object for a state directory, and reads the pairs for which the machine
@@ -132,7 +132,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** Follows a node that has just started, in place of any earlier one. */
     public void attach(ClusterNode node, Services services) {
         close();
-        Attachment own = new Attachment(node, services);
+        Attachment own = new Attachment(node, services, new FormerSite(node, state));
         attachment = own;
         node.subscribeState(now -> changed(own, now));
     }
@@ -141,6 +141,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         if (!source.equals(attachment)) {
             return;
         }
+        source.former().changed();
         boolean takesPart =
                 now.membership()
                         .find(source.node().self())
@@ -203,6 +204,13 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         return Optional.ofNullable(member)
                 .filter(SiteMember::isCoordinator)
                 .flatMap(running -> pairing().map(site -> SiteStatuses.of(site, running)));
+    }
+
+    /** Returns the problems with a site that has been unlinked. It does not block. */
+    public List<String> formerSiteProblems() {
+        return Optional.ofNullable(attachment)
+                .map(known -> known.former().problems())
+                .orElse(List.of());
     }
 
     /** Asks the site's coordinator for its status. */
@@ -276,7 +284,9 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     @Override
     public boolean mayOpen(String fingerprint, Call stream) {
         try {
-            return isPeer(fingerprint) && isShared(stream.request(RsyncServer.RUN).mirror());
+            return isPeer(fingerprint)
+                    && (services().platform().mayOpen(stream)
+                            || isShared(stream.request(RsyncServer.RUN).mirror()));
         } catch (IOException invalid) {
             return false;
         }
@@ -294,7 +304,10 @@ public final class Sites implements ForeignMachines, AutoCloseable {
             throw CallFailedException.refused(
                     "it does not know this machine as part of its other site");
         }
-        return new Operations()
+        Operations operations = new Operations();
+        Optional.ofNullable(attachment)
+                .ifPresent(known -> known.services().platform().addPeerHandlers(operations));
+        return operations
                 .on(LINK, this::link)
                 .onVoid(Arbitrator.ENROL, arbitrator::enrol)
                 .on(Arbitrator.ARBITRATE, message -> arbitrator.arbitrate(fingerprint, message))
@@ -451,7 +464,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                     instanceof HostReply.Done) {
                 return channel.socket();
             }
-            throw new IOException("its site has not added the directory");
+            throw new IOException("its site does not share that with this one");
         } catch (IOException failed) {
             channel.close();
             throw failed;
@@ -469,6 +482,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     /** Ends the member's threads. The arbitrator goes on. */
     @Override
     public synchronized void close() {
+        Optional.ofNullable(attachment).ifPresent(known -> known.former().stop());
         attachment = null;
         try {
             stopMember();

@@ -78,7 +78,8 @@ final class SimulatedDaemon implements ClusterNode, Environment {
                         },
                         () -> {
                             throw new UnsupportedOperationException();
-                        }));
+                        },
+                        SitePlatform.NONE));
     }
 
     void applied(ClusterState state) {

@@ -147,6 +147,29 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
         return result.withoutDestination(destination);
     }
 
+    /**
+     * Makes the imported jobs of a destination this cluster's own, with the sources and the options
+     * of the wanted jobs of the same names. It adds the other wanted jobs, and removes the other
+     * imported ones.
+     */
+    public Catalog continued(String destination, List<JobSettings> wanted) {
+        Catalog result = this;
+        for (JobSettings settings : wanted) {
+            result =
+                    result.add(Job.create(settings))
+                            .withJob(
+                                    settings.name(),
+                                    job ->
+                                            job.settings().imported()
+                                                    ? job.continuedWith(settings)
+                                                    : job);
+        }
+        for (Job job : result.jobsOf(destination)) {
+            result = job.settings().imported() ? result.withoutJob(job.name()) : result;
+        }
+        return result;
+    }
+
     /** Returns a run that must end before another can begin. */
     public Optional<Run> obstacle(Run wanted) {
         return runs.stream().filter(wanted::conflictsWith).findFirst();

@@ -122,6 +122,34 @@ public record Job(
                 alerts);
     }
 
+    /** Returns a copy with other settings. It keeps the identifier that marks its snapshots. */
+    Job continuedWith(JobSettings own) {
+        JobSettings next =
+                new JobSettings(
+                        name(),
+                        settings.id(),
+                        own.source(),
+                        own.destination(),
+                        own.options(),
+                        own.sinceMs(),
+                        false);
+        return new Job(next, definition, backups, attempts, archive, alerts);
+    }
+
+    /** Returns a copy with another source. */
+    public Job withSource(Source source) {
+        JobSettings next =
+                new JobSettings(
+                        name(),
+                        settings.id(),
+                        source,
+                        settings.destination(),
+                        settings.options(),
+                        settings.sinceMs(),
+                        settings.imported());
+        return new Job(next, definition, backups, attempts, archive, alerts);
+    }
+
     /** Returns a copy whose database is restored into a set with another definition. */
     public Job withDefinition(List<String> changed) {
         return new Job(settings, changed, backups, attempts, archive, alerts);

@@ -1,6 +1,6 @@
 package io.aplomb.storage.backup;
 
-import java.time.Duration;
+import io.aplomb.base.ValueSyntax;
 import java.util.Collections;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -39,18 +39,7 @@ public record JobSettings(
 
     /** Returns the value of an option that is an interval, or empty if it is off or unset. */
     public OptionalLong intervalMs(JobOption option) {
-        String text = text(option);
-        if (text.isEmpty() || text.equals("off")) {
-            return OptionalLong.empty();
-        }
-        long count = Long.parseLong(text.substring(0, text.length() - 1));
-        return OptionalLong.of(
-                switch (text.charAt(text.length() - 1)) {
-                    case 's' -> Duration.ofSeconds(count).toMillis();
-                    case 'm' -> Duration.ofMinutes(count).toMillis();
-                    case 'h' -> Duration.ofHours(count).toMillis();
-                    default -> Duration.ofDays(count).toMillis();
-                });
+        return ValueSyntax.intervalMs(text(option));
     }
 
     /** Returns the KiB per second to which a backup and its trial restore are limited. */

@@ -354,6 +354,44 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         }
     }
 
+    @Override
+    public void continueJobs(DestinationSpec spec, JobSpec[] jobs)
+            throws CommandFailure, IOException, InterruptedException {
+        importDestination(spec, 0);
+        List<JobSettings> wanted = new ArrayList<>();
+        for (JobSpec job : jobs) {
+            wanted.add(settings(job));
+        }
+        call.commit(catalog -> catalog.continued(spec.name(), wanted));
+    }
+
+    @Override
+    public void leaveDestination(String name) throws IOException, InterruptedException {
+        for (Job job : call.catalog().jobsOf(name)) {
+            removeJob(job.name());
+        }
+        call.commit(catalog -> catalog.withoutDestination(name));
+    }
+
+    @Override
+    public void changeSource(String job, String source)
+            throws CommandFailure, IOException, InterruptedException {
+        Source parsed =
+                Source.parse(source)
+                        .orElseThrow(
+                                () ->
+                                        CommandFailure.because(
+                                                "'%s' is not a source".formatted(source)));
+        call.commit(
+                catalog ->
+                        catalog.withJob(
+                                job,
+                                known ->
+                                        known.settings().imported()
+                                                ? known.withSource(parsed)
+                                                : known));
+    }
+
     /** Cancels the runs of a job, and returns their number. */
     int cancelRuns(Job job) throws IOException {
         int count = 0;

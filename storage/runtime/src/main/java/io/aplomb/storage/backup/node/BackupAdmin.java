@@ -74,4 +74,22 @@ public interface BackupAdmin {
      */
     void takeOver(String destination, JobSpec[] jobs)
             throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Continues the jobs that the other site has run in a repository, with this site's sources and
+     * options, and creates those that the repository lacks. It does not wait for a backup. The key
+     * and the credentials must be secrets already.
+     */
+    void continueJobs(DestinationSpec spec, JobSpec[] jobs)
+            throws CommandFailure, IOException, InterruptedException;
+
+    /**
+     * Cancels the runs of a destination's jobs, and forgets the jobs and the destination. The
+     * repository and the secrets stay.
+     */
+    void leaveDestination(String name) throws CommandFailure, IOException, InterruptedException;
+
+    /** Gives an imported job another source, to which its backups are then restored. */
+    void changeSource(String job, String source)
+            throws CommandFailure, IOException, InterruptedException;
 }

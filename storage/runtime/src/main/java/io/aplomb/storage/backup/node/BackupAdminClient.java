@@ -37,6 +37,17 @@ public record BackupAdminClient(AdminChannel channel) implements BackupAdmin {
     private static final Operation<Takeover, Empty> TAKE_OVER =
             Operation.of("backup-admin.take-over", Takeover.class);
 
+    private static final Operation<Continuation, Empty> CONTINUE_JOBS =
+            Operation.of("backup-admin.continue-jobs", Continuation.class);
+    private static final Operation<String, Empty> LEAVE_DESTINATION =
+            Operation.of("backup-admin.leave-destination", String.class);
+    private static final Operation<NewSource, Empty> CHANGE_SOURCE =
+            Operation.of("backup-admin.change-source", NewSource.class);
+
+    private record Continuation(DestinationSpec spec, List<JobSpec> jobs) {}
+
+    private record NewSource(String job, String source) {}
+
     private record Settings(String job, Map<String, String> values) {}
 
     private record Import(DestinationSpec spec, long targetMs) {}
@@ -48,6 +59,14 @@ public record BackupAdminClient(AdminChannel channel) implements BackupAdmin {
         handlers.on(ENSURE_DESTINATION, BackupAdmin::ensureDestination);
         handlers.on(ENSURE_JOB, BackupAdmin::ensureJob);
         handlers.on(DESTINATIONS, (admin, _) -> admin.destinations());
+        handlers.onVoid(
+                CONTINUE_JOBS,
+                (admin, request) ->
+                        admin.continueJobs(request.spec(), request.jobs().toArray(JobSpec[]::new)));
+        handlers.onVoid(LEAVE_DESTINATION, BackupAdmin::leaveDestination);
+        handlers.onVoid(
+                CHANGE_SOURCE,
+                (admin, request) -> admin.changeSource(request.job(), request.source()));
         handlers.on(CHANGE_KEY, BackupAdmin::changeKey);
         handlers.onVoid(
                 CONFIGURE, (admin, request) -> admin.configure(request.job(), request.values()));
@@ -114,5 +133,21 @@ public record BackupAdminClient(AdminChannel channel) implements BackupAdmin {
     @Override
     public void takeOver(String destination, JobSpec[] jobs) throws CommandFailure, IOException {
         channel.call(TAKE_OVER, new Takeover(destination, List.of(jobs)));
+    }
+
+    @Override
+    public void continueJobs(DestinationSpec spec, JobSpec[] jobs)
+            throws CommandFailure, IOException {
+        channel.call(CONTINUE_JOBS, new Continuation(spec, List.of(jobs)));
+    }
+
+    @Override
+    public void leaveDestination(String name) throws CommandFailure, IOException {
+        channel.call(LEAVE_DESTINATION, name);
+    }
+
+    @Override
+    public void changeSource(String job, String source) throws CommandFailure, IOException {
+        channel.call(CHANGE_SOURCE, new NewSource(job, source));
     }
 }

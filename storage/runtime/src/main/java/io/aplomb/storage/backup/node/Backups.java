@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +36,15 @@ public final class Backups implements AutoCloseable {
     private volatile @Nullable NodeContext local;
     private volatile @Nullable Loop scheduler;
 
-    /** Follows a node that has just started, in place of any earlier one. */
-    public synchronized void attach(NodeContext started) {
+    /**
+     * Follows a node that has just started, in place of any earlier one.
+     *
+     * @param mayWrite tests whether the schedule may use a destination now
+     */
+    public synchronized void attach(NodeContext started, Predicate<String> mayWrite) {
         close();
         local = started;
-        scheduler = new Scheduler(started, runs, tasks).loop();
+        scheduler = new Scheduler(started, runs, tasks, mayWrite).loop();
     }
 
     /** Starts the schedule. Call it once the attached node has caught up. Does not block. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ final class Scheduler {
     private final NodeContext local;
     private final Runs runs;
     private final Tasks tasks;
+    private final Predicate<String> mayWrite;
 
     /** The positions from which each local set keeps its log. */
     private final Map<String, Map<String, String>> retained = new HashMap<>();
@@ -44,7 +46,8 @@ final class Scheduler {
     private int ticksWithoutQuorum;
     private long ticks;
 
-    Scheduler(NodeContext local, Runs runs, Tasks tasks) {
+    Scheduler(NodeContext local, Runs runs, Tasks tasks, Predicate<String> mayWrite) {
+        this.mayWrite = mayWrite;
         this.local = local;
         this.runs = runs;
         this.tasks = tasks;
@@ -148,7 +151,7 @@ final class Scheduler {
                                                                         .equals(
                                                                                 request
                                                                                         .subject())));
-        if (!duplicate) {
+        if (!duplicate && mayWrite.test(destination)) {
             tasks.start(request, task -> new RequestSteps(local, runs, task).perform(request));
         }
     }

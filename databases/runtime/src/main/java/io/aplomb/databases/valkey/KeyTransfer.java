@@ -1,0 +1,108 @@
+package io.aplomb.databases.valkey;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The copy of an application's keys, with their times to live, from one server to another that is
+ * not its replica. Nothing may write to either meanwhile. No value is held in memory. Not
+ * thread-safe.
+ *
+ * <p>The stream has, for each key, its database, its name, its time to live and the output of
+ * {@code DUMP}.
+ */
+public record KeyTransfer(ValkeyConnection server) {
+    /** The number of keys whose commands are sent before their replies are read. */
+    private static final int BATCH = 200;
+
+    /** The number that follows the last key, in place of a database. */
+    private static final int END = -1;
+
+    /** The reply of {@code PTTL} for a key that does not expire. */
+    private static final long NO_EXPIRY = -1;
+
+    /** Writes all keys of the application's databases. */
+    public void send(OutputStream stream) throws IOException {
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
+        server.useBytes();
+        for (int database = 0; database < ValkeyConnection.OWN_DATABASE; database++) {
+            server.call("SELECT", database);
+            String cursor = "0";
+            do {
+                List<String> reply = server.call("SCAN", cursor, "COUNT", BATCH);
+                cursor = reply.getFirst();
+                send(database, reply.subList(1, reply.size()), out);
+            } while (!cursor.equals("0"));
+        }
+        out.writeInt(END);
+        out.flush();
+    }
+
+    private void send(int database, List<String> keys, DataOutputStream out) throws IOException {
+        for (String key : keys) {
+            server.send("PTTL", key);
+            server.send("DUMP", key);
+        }
+        for (String key : keys) {
+            out.writeInt(database);
+            out.writeInt(key.length());
+            out.writeBytes(key);
+            long ttlMs = Long.parseLong(server.reply().getFirst());
+            // For RESTORE, 0 means no expiry.
+            out.writeLong(ttlMs == NO_EXPIRY ? 0 : Math.max(1, ttlMs));
+            server.copyReply(out);
+        }
+    }
+
+    /** Deletes all keys of the application's databases. */
+    public void clear() throws IOException {
+        for (int database = 0; database < ValkeyConnection.OWN_DATABASE; database++) {
+            server.call("SELECT", database);
+            server.call("FLUSHDB", "ASYNC");
+        }
+    }
+
+    /**
+     * Replaces the application's keys by those that {@link #send} has written. It fails if the
+     * stream is incomplete.
+     */
+    public void receive(InputStream stream) throws IOException {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
+        server.useBytes();
+        int database = in.readInt();
+        clear();
+        int selected = END;
+        int unanswered = 0;
+        for (; database != END; database = in.readInt()) {
+            if (database != selected || unanswered >= BATCH) {
+                readReplies(unanswered);
+                unanswered = 0;
+                server.call("SELECT", database);
+                selected = database;
+            }
+            String key = new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
+            long ttlMs = in.readLong();
+            int lengthBytes = in.readInt();
+            if (lengthBytes >= 0) {
+                // SCAN can return a key twice.
+                server.send("DEL", key);
+                server.send(List.of("RESTORE", key, Long.toString(ttlMs)), in, lengthBytes);
+                unanswered += 2;
+            }
+        }
+        readReplies(unanswered);
+    }
+
+    private void readReplies(int count) throws IOException {
+        for (int i = 0; i < count; i++) {
+            server.reply();
+        }
+    }
+}
