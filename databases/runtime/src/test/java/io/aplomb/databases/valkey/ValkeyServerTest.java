@@ -32,6 +32,8 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -168,6 +170,41 @@ final class ValkeyServerTest {
             assertThat(closed).isInstanceOfAny(EOFException.class, SocketException.class);
         }
         return acknowledged;
+    }
+
+    @Test
+    void keyTransfer_replacesAllKeys_withTheirTimesToLive_andValuesOfAnySize() throws Exception {
+        call("n1", "EVAL", "for i = 1, 500 do redis.call('SET', 'key' .. i, i) end", 0);
+        call("n1", "SET", "expiring", "soon", "EX", 1000);
+        call("n1", "SETRANGE", "large", 9 << 20, "end");
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+        try (ValkeyConnection server = connect("n1", "first")) {
+            server.call("SELECT", 3);
+            server.call("RPUSH", "tâches", "one", "two");
+            new KeyTransfer(server).send(stream);
+            new KeyTransfer(server).clear();
+            assertThat(call("n1", "DBSIZE")).containsExactly("0");
+            call("n1", "SET", "former", "value");
+            new KeyTransfer(server).receive(new ByteArrayInputStream(stream.toByteArray()));
+        }
+
+        assertThat(call("n1", "DBSIZE")).containsExactly("502");
+        assertThat(call("n1", "GETRANGE", "large", -3, -1)).containsExactly("end");
+        assertThat(call("n1", "TTL", "key500")).containsExactly("-1");
+        assertThat(Long.parseLong(call("n1", "TTL", "expiring").getFirst())).isBetween(1L, 1000L);
+        try (ValkeyConnection server = connect("n1", "first")) {
+            server.call("SELECT", 3);
+            assertThat(server.call("LRANGE", "tâches", 0, -1)).containsExactly("one", "two");
+            assertThatThrownBy(
+                            () ->
+                                    new KeyTransfer(server)
+                                            .receive(
+                                                    new ByteArrayInputStream(
+                                                            stream.toByteArray(),
+                                                            0,
+                                                            stream.size() - 1)))
+                    .isInstanceOf(EOFException.class);
+        }
     }
 
     @Test

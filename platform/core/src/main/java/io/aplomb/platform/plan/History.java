@@ -96,6 +96,15 @@ public record History(List<Release> releases) {
         return releases.stream().filter(each -> each.application.equals(application)).toList();
     }
 
+    /** Returns whether each application of a CIB has its last release. */
+    public boolean describes(Element cib) {
+        return Instance.all(cib).stream()
+                .map(Instance::application)
+                .distinct()
+                .map(this::of)
+                .allMatch(own -> !own.isEmpty() && own.getLast().isIn(cib));
+    }
+
     /** Returns the digests of the copies that the releases use, or are built from. */
     public Set<String> digests() {
         Set<String> digests = new TreeSet<>();

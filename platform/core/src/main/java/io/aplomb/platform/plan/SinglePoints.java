@@ -67,7 +67,9 @@ public final class SinglePoints {
                                                 .formatted(
                                                         platform.applicationMachines()
                                                                 .getFirst())));
-        addBackups(found, platform);
+        if (!platform.isRecoverySite()) {
+            addBackups(found, platform);
+        }
         if (platform.link().isEmpty()) {
             found.add(
                     "the site: its power, its switch and its uplink are shared by all machines; add a 'recovery-site'");

@@ -160,7 +160,7 @@ final class RunningSite {
                                             signs,
                                             desired.files().getOrDefault(name, Map.of())));
                         });
-        Set<String> secrets = new HashSet<>(desired.secrets());
+        Set<String> secrets = new HashSet<>(desired.sharedSecrets());
         secrets.addAll(desired.siteSecrets());
         return new Observed(
                 snapshot(hasData),

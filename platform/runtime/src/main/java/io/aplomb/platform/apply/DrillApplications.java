@@ -109,6 +109,9 @@ public record DrillApplications(Cluster cluster) {
     }
 
     private Optional<String> problem(Element cib, String application) throws IOException {
+        if (Health.isActive(cluster.snapshot())) {
+            throw new IOException("the drill has ended, because the ticket has moved");
+        }
         String machine =
                 Health.location(cluster.snapshot(), DrillInstance.id(application)).orElse(null);
         if (machine == null) {

@@ -15,6 +15,7 @@ import io.aplomb.linux.TcpTable;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.plan.Backlog;
+import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
@@ -111,6 +112,13 @@ public final class PlatformService implements DaemonService {
     /** Returns a shared value as a state has it. */
     public static <T> T read(ClusterState state, RunValue<T> value) throws IOException {
         return JournalStore.read(state, value);
+    }
+
+    /** Returns the releases of a state. */
+    public static History history(ClusterState state) {
+        return ApplicationService.HISTORY
+                .read(state, ApplicationService.HISTORY_NAME)
+                .orElse(History.EMPTY);
     }
 
     /** Returns the journal of a state. */

@@ -68,9 +68,7 @@ public final class StatusService implements DaemonService {
         return new ApplicationOverview(
                         snapshot,
                         state.cib(),
-                        ApplicationService.HISTORY
-                                .read(state, ApplicationService.HISTORY_NAME)
-                                .orElse(History.EMPTY),
+                        PlatformService.history(state),
                         JobRunner.TYPE.readAll(state),
                         MaintenancePages.in(ApplicationService.balancerFiles(state).values()))
                 .all();
@@ -79,10 +77,7 @@ public final class StatusService implements DaemonService {
     /** Returns what a state's platform must serve, without the faults that its leader measures. */
     public static ServiceOverview service(ClusterState state, String maintainedMachine) {
         Map<String, String> files = ApplicationService.balancerFiles(state);
-        History history =
-                ApplicationService.HISTORY
-                        .read(state, ApplicationService.HISTORY_NAME)
-                        .orElse(History.EMPTY);
+        History history = PlatformService.history(state);
         return new ServiceOverview(
                 ApplicationOverview.served(
                         state.cib(),

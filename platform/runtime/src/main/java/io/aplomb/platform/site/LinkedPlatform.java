@@ -1,8 +1,12 @@
 package io.aplomb.platform.site;
 
+import io.aplomb.base.RefusedException;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.databases.failover.Change;
+import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Phase;
+import io.aplomb.databases.node.SetStore;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Operation;
@@ -93,14 +97,18 @@ final class LinkedPlatform implements SitePlatform {
                 .forEach(set -> obstacles.add(set.name() + " has no primary"));
         try {
             SiteVersion version = context.version();
+            boolean unfinished =
+                    !version.applied().bundle().isEmpty()
+                            && !PlatformService.history(state).describes(state.cib());
             return new Report(
                     version.applied().version(),
+                    unfinished,
                     version.wanted(),
                     version.changedMs(),
                     version.failure(),
                     obstacles);
         } catch (IOException damaged) {
-            return new Report("", "", 0, String.valueOf(damaged.getMessage()), obstacles);
+            return new Report("", false, "", 0, String.valueOf(damaged.getMessage()), obstacles);
         }
     }
 
@@ -127,8 +135,29 @@ final class LinkedPlatform implements SitePlatform {
                 valkey.follow(context, site, peer);
             }
         }
+        nameOwnersSecret(context);
         if (!context.version().wanted().isEmpty()) {
             shareCertificates(context, site, peer);
+        }
+    }
+
+    /**
+     * Tells the copy of the database which secret has its owner's password. The sites do not
+     * exchange that option, and {@code db shell} and {@code secret rotate} need it.
+     */
+    private static void nameOwnersSecret(SiteContext context)
+            throws IOException, InterruptedException {
+        ClusterState state = context.node().state();
+        Optional<String> secret = PlatformService.journal(state).databaseSecret();
+        SetStore store = new SetStore(context.node(), Database.SET);
+        if (secret.isPresent()
+                && SetStore.names(state).contains(Database.SET)
+                && store.set().settings().text(Option.PASSWORD_SECRET).isEmpty()) {
+            try {
+                store.commit(new Change.SetOption(Option.PASSWORD_SECRET, secret.get()));
+            } catch (RefusedException refused) {
+                throw new IOException(refused.getMessage(), refused);
+            }
         }
     }
 

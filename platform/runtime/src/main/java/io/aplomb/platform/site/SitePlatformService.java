@@ -38,6 +38,7 @@ import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.node.CatalogStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ import org.slf4j.LoggerFactory;
 public final class SitePlatformService implements DaemonService {
     private static final Logger LOG = LoggerFactory.getLogger(SitePlatformService.class);
     private static final long INTERVAL_MS = 1_000;
+    private static final long DRILL_CHECK_MS = 10_000;
 
     /**
      * An attempt holds the lock, so after a failed one the commands get this time, or four times
@@ -74,6 +76,16 @@ public final class SitePlatformService implements DaemonService {
                             this::round,
                             () -> site().isPresent() ? INTERVAL_MS : Loop.UNTIL_WOKEN)
                     .expectingOutages();
+
+    /** A drill can take hours, and must delay neither an update nor a takeover. */
+    private final Loop drillLoop =
+            new Loop(
+                            "site-drill",
+                            this::drillIfDue,
+                            () -> site().isPresent() ? DRILL_CHECK_MS : Loop.UNTIL_WOKEN)
+                    .retryingAfter(Duration.ofMillis(DRILL_CHECK_MS))
+                    .expectingOutages();
+
     private final Retry updates = new Retry();
     private final Retry backups = new Retry();
     private final Retry drills = new Retry();
@@ -130,6 +142,8 @@ public final class SitePlatformService implements DaemonService {
                             if (SiteStore.decode(state).isPresent()) {
                                 loop.start();
                                 loop.resume();
+                                drillLoop.start();
+                                drillLoop.resume();
                             }
                         });
     }
@@ -149,7 +163,7 @@ public final class SitePlatformService implements DaemonService {
             backupFailure = "";
             leaveBackups(here);
             update(here);
-            drillIfDue(here, site);
+
             return;
         }
         if (!DrillApplications.running(here.node().state().cib()).isEmpty()) {
@@ -299,8 +313,12 @@ public final class SitePlatformService implements DaemonService {
         return destination;
     }
 
-    private void drillIfDue(SiteContext here, Pairing site)
-            throws IOException, InterruptedException {
+    private void drillIfDue() throws IOException, InterruptedException {
+        SiteContext here = Objects.requireNonNull(context);
+        Pairing site = site().orElse(null);
+        if (site == null || site.step() != Step.STANDBY || !isResponsible(here)) {
+            return;
+        }
         OptionalLong everyMs =
                 ValueSyntax.intervalMs(site.configuration().text(SiteOption.DRILL_EVERY));
         long lastMs = site.lastDrill().map(SiteEvent::timeMs).orElse(0L);
@@ -333,11 +351,12 @@ public final class SitePlatformService implements DaemonService {
 
     @Override
     public void stopping() {
-        loop.stop();
+        close();
     }
 
     @Override
     public void close() {
         loop.stop();
+        drillLoop.stop();
     }
 }

@@ -41,10 +41,13 @@ import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.plan.SiteVersion;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -148,7 +151,8 @@ final class FakeCluster implements Cluster {
     /** The former members whose keys are still accepted. */
     final Set<String> keyHolders = new HashSet<>();
 
-    SiteStatus.Standby standbySite = SiteStatus.Standby.UNKNOWN;
+    /** Whether the other site has at once what this one has applied. */
+    boolean standbyFollows = true;
 
     Optional<Maintenance> maintenance = Optional.empty();
     private String name = "";
@@ -417,10 +421,20 @@ final class FakeCluster implements Cluster {
                                                 "",
                                                 List.of(),
                                                 List.of(),
-                                                standbySite)
+                                                standbySite())
                                         : null);
         return new PlatformSnapshot(
                 nowMs, name, self, cluster, addresses.keySet().stream().map(this::status).toList());
+    }
+
+    private SiteStatus.Standby standbySite() {
+        try {
+            SiteVersion own = local().read(RunValue.SITE_VERSION);
+            return new SiteStatus.Standby(
+                    standbyFollows ? own.wanted() : "", own.changedMs(), "", "");
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private ServiceOverview service() {

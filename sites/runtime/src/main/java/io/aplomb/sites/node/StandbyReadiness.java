@@ -56,6 +56,15 @@ record StandbyReadiness(
                                     standbyName(),
                                     failure.isEmpty() ? "" : "; it cannot apply them: " + failure));
         }
+        Optional<SiteReport.Readiness> active = isActive() ? Optional.of(own) : peer;
+        if (!isBehind()
+                && active.flatMap(SiteReport.Readiness::platform)
+                        .filter(SitePlatform.Report::unfinished)
+                        .isPresent()) {
+            found.add(
+                    "%s lacks a release that has not ended at %s; if no command is running, finish it there: aplomb apply"
+                            .formatted(standbyName(), site.ticket().holder()));
+        }
         standby().flatMap(SiteReport.Readiness::platform).stream()
                 .flatMap(report -> report.obstacles().stream())
                 .forEach(

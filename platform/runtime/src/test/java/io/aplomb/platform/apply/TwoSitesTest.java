@@ -1,0 +1,143 @@
+package io.aplomb.platform.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.DrillInstance;
+import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.plan.SiteCapacity;
+import io.aplomb.platform.plan.SiteVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a site does for the other in each of its roles. */
+class TwoSitesTest {
+    private static final String LINKED =
+            FakePlatform.FILE.replace(
+                            "./server}",
+                            "./server, environment: {DB_HOST: '${DATABASE_HOST}', SMTP_HOST: 127.0.0.1}}")
+                    + "backups: {to: /mnt/backups}\n"
+                    + "recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100, applications: r1, database: r1}\n";
+    private static final String DESTINATION = DataOperations.destination("/mnt/backups");
+
+    private FakePlatform platform;
+
+    @BeforeEach
+    void link(@TempDir Path directory) throws Exception {
+        platform = new FakePlatform(directory);
+        platform.cluster.data.peer = "198.51.100.1";
+        platform.apply(LINKED);
+    }
+
+    private SiteVersion version() throws IOException {
+        return platform.cluster.local().read(RunValue.SITE_VERSION);
+    }
+
+    @Test
+    void release_changesTheVersion_andWarnsWhileTheStandbySiteLacksIt() throws Exception {
+        String before = version().applied().version();
+        platform.cluster.standbyFollows = false;
+        platform.release("2");
+
+        platform.apply(LINKED);
+
+        assertThat(version().applied().version())
+                .isNotEqualTo(before)
+                .isEqualTo(version().wanted());
+        assertThat(platform.printed.getLast())
+                .startsWith("Warning: the standby site other does not have the change");
+    }
+
+    @Test
+    void rollback_changesTheVersion_untilTheNextApply() throws Exception {
+        platform.release("2");
+        platform.apply(LINKED);
+        String released = version().applied().version();
+
+        new Rollout(platform.cluster, "web", _ -> {}).rollBack(Optional.empty());
+        assertThat(version().applied().version()).startsWith(released).isNotEqualTo(released);
+
+        platform.apply(LINKED);
+        assertThat(version().applied().version()).isEqualTo(released);
+    }
+
+    @Test
+    void standbySite_takesOnlyTheFileOfTheActiveSite() throws Exception {
+        platform.cluster.active = false;
+        assertThat(platform.apply(LINKED)).isEmpty();
+
+        platform.release("2");
+        assertThatThrownBy(() -> platform.apply(LINKED))
+                .isInstanceOf(OtherSite.StandbyException.class);
+        assertThat(platform.cluster.log).isEmpty();
+    }
+
+    @Test
+    void backups_leaveAStandbySite_andContinueAtAnActiveOne() throws Exception {
+        platform.cluster.active = false;
+        new SiteBackups(platform.cluster).leave(List.of(DESTINATION));
+        assertThat(platform.apply(LINKED)).isEmpty();
+
+        platform.cluster.active = true;
+        assertThat(platform.apply(LINKED)).isEmpty();
+        assertThat(platform.printed)
+                .anyMatch(line -> line.startsWith("Note: the backups continue once"));
+        platform.confirmed.add("site:other");
+        assertThatThrownBy(() -> platform.apply(LINKED.replaceAll("recovery-site.*", "")))
+                .hasMessageContaining("has not yet continued the backups");
+
+        new SiteBackups(platform.cluster).resume();
+        assertThat(platform.cluster.log).contains("backup continue " + DESTINATION);
+        assertThat(platform.apply(LINKED)).isEmpty();
+        assertThat(platform.printed).noneMatch(line -> line.startsWith("Note"));
+    }
+
+    @Test
+    void drillInstance_usesTheCopies_andIsNoInstance() throws Exception {
+        Element cib = new Observer(platform.cluster).cib();
+        Definition drill =
+                new DrillInstance(
+                                Instance.all(cib).getFirst(),
+                                Optional.of(
+                                        new DrillInstance.Server(
+                                                IpAddress.parse("192.0.2.12"), 15432)),
+                                Optional.of("/srv/documents"))
+                        .definition();
+
+        assertThat(drill.parameters().get("environment"))
+                .contains(
+                        "DATABASE_HOST=192.0.2.12",
+                        "DATABASE_PORT=15432",
+                        "DB_HOST=192.0.2.12",
+                        "@192.0.2.12:15432/portal",
+                        "FILES=/srv/documents.aplomb-drill/web",
+                        "SMTP_HOST=127.0.0.1",
+                        "PORT=8080")
+                .doesNotContain("6432");
+        assertThat(drill.machines()).containsExactly("n1");
+        assertThat(Instance.all(drill.installedIn(cib))).isEqualTo(Instance.all(cib));
+        assertThat(Background.all(drill.installedIn(cib))).isEmpty();
+        assertThat(DrillApplications.running(drill.installedIn(cib))).containsExactly("web");
+    }
+
+    @Test
+    void capacity_needsOneMachineOfEachPart() throws Exception {
+        Element cib = new Observer(platform.cluster).cib();
+
+        assertThat(SiteCapacity.obstacles(cib, "n2"::equals)).isEmpty();
+        assertThat(SiteCapacity.obstacles(cib, "w"::equals))
+                .containsExactly(
+                        "no machine of web is in service", "no machine of the entry is in service");
+    }
+}
