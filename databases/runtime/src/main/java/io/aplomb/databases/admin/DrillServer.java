@@ -37,7 +37,12 @@ public final class DrillServer {
     public DrillServer(LocalDatabaseAdmin admin, String set) throws CommandFailure {
         this.admin = admin;
         this.original = new SetStore(admin.node(), set);
-        this.name = set + "-drill";
+        this.name = name(set);
+    }
+
+    /** Returns the name of the replica set of a drill. */
+    public static String name(String set) {
+        return set + "-drill";
     }
 
     /** Returns the id of the server's cluster resource. */

@@ -6,6 +6,8 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
+import io.aplomb.databases.admin.DrillServer;
+import io.aplomb.databases.node.SetStore;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.time.Loop;
@@ -19,6 +21,7 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.node.ReleaseTransfer;
@@ -60,7 +63,7 @@ import org.slf4j.LoggerFactory;
 public final class SitePlatformService implements DaemonService {
     private static final Logger LOG = LoggerFactory.getLogger(SitePlatformService.class);
     private static final long INTERVAL_MS = 1_000;
-    private static final long DRILL_CHECK_MS = 10_000;
+    private static final long DRILL_CHECK_MS = 5_000;
 
     /**
      * An attempt holds the lock, so after a failed one the commands get this time, or four times
@@ -81,7 +84,7 @@ public final class SitePlatformService implements DaemonService {
     private final Loop drillLoop =
             new Loop(
                             "site-drill",
-                            this::drillIfDue,
+                            this::drillRound,
                             () -> site().isPresent() ? DRILL_CHECK_MS : Loop.UNTIL_WOKEN)
                     .retryingAfter(Duration.ofMillis(DRILL_CHECK_MS))
                     .expectingOutages();
@@ -98,8 +101,7 @@ public final class SitePlatformService implements DaemonService {
     private Optional<String> destination = Optional.empty();
 
     /**
-     * The pause after an attempt, which ends when there is a new reason for one. Belongs to the
-     * loop.
+     * The pause after an attempt, which ends when there is a new reason for one. Not thread-safe.
      */
     private static final class Retry {
         private long reason = -1;
@@ -313,12 +315,28 @@ public final class SitePlatformService implements DaemonService {
         return destination;
     }
 
-    private void drillIfDue() throws IOException, InterruptedException {
+    private void drillRound() throws IOException, InterruptedException {
         SiteContext here = Objects.requireNonNull(context);
         Pairing site = site().orElse(null);
-        if (site == null || site.step() != Step.STANDBY || !isResponsible(here)) {
+        if (site == null || !isResponsible(here)) {
             return;
         }
+        if (site.step() == Step.ACTIVE
+                && PlatformService.isApplied(here.node().state())
+                && SetStore.names(here.node().state()).contains(DrillServer.name(Database.SET))) {
+            // The status would take the stopped server of a drill for an outage.
+            try {
+                here.cluster().sites().endDrill();
+            } catch (CommandFailure failed) {
+                throw new IOException(failed.reason(), failed);
+            }
+        } else if (site.step() == Step.STANDBY) {
+            drillIfDue(here, site);
+        }
+    }
+
+    private void drillIfDue(SiteContext here, Pairing site)
+            throws IOException, InterruptedException {
         OptionalLong everyMs =
                 ValueSyntax.intervalMs(site.configuration().text(SiteOption.DRILL_EVERY));
         long lastMs = site.lastDrill().map(SiteEvent::timeMs).orElse(0L);

@@ -671,6 +671,11 @@ final class FakeData {
         }
 
         @Override
+        public void endDrill() {
+            throw new AssertionError("apply runs no drill");
+        }
+
+        @Override
         public void switchOver(String site) {
             throw new AssertionError("apply moves no site");
         }

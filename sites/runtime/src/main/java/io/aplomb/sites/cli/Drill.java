@@ -298,7 +298,7 @@ final class Drill {
     }
 
     /** Removes whatever a drill has left, also one that was interrupted. */
-    private void end() throws CommandFailure, IOException, InterruptedException {
+    void end() throws CommandFailure, IOException, InterruptedException {
         items.services().platform().removeDrillResources();
         if (items.application()
                 .find(resource)

@@ -163,6 +163,11 @@ record LocalSiteAdmin(SiteCall call) implements SiteAdmin {
     }
 
     @Override
+    public void endDrill() throws CommandFailure, IOException, InterruptedException {
+        new Drill(call).end();
+    }
+
+    @Override
     public void switchOver(String destination)
             throws CommandFailure, IOException, InterruptedException {
         Pairing site = call.pairing();

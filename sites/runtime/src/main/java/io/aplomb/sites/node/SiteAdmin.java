@@ -52,6 +52,9 @@ public interface SiteAdmin {
      */
     boolean drill() throws CommandFailure, IOException, InterruptedException;
 
+    /** Removes whatever a drill has left. */
+    void endDrill() throws CommandFailure, IOException, InterruptedException;
+
     /** Moves the ticket to a site without a loss, and waits until that site serves. */
     void switchOver(String site) throws CommandFailure, IOException, InterruptedException;
 

@@ -35,6 +35,9 @@ public record SiteAdminClient(AdminChannel channel) implements SiteAdmin {
     private static final Operation<Empty, Boolean> DRILL =
             new Operation<>("site-admin.drill", Empty.class, Boolean.class);
 
+    private static final Operation<Empty, Empty> END_DRILL =
+            Operation.of("site-admin.end-drill", Empty.class);
+
     private record NewItem(ItemSpec spec, List<String> overwrite) {}
 
     private record Settings(Map<String, String> values) {}
@@ -49,6 +52,7 @@ public record SiteAdminClient(AdminChannel channel) implements SiteAdmin {
         handlers.onVoid(CONFIGURE, (admin, request) -> admin.configure(request.values()));
         handlers.onVoid(SWITCH_OVER, SiteAdmin::switchOver);
         handlers.on(DRILL, (admin, _) -> admin.drill());
+        handlers.onVoid(END_DRILL, (admin, _) -> admin.endDrill());
         handlers.on(TAKE_OVER, SiteAdmin::takeOver);
     }
 
@@ -96,5 +100,10 @@ public record SiteAdminClient(AdminChannel channel) implements SiteAdmin {
     @Override
     public boolean drill() throws CommandFailure, IOException {
         return channel.call(DRILL, Operation.EMPTY);
+    }
+
+    @Override
+    public void endDrill() throws CommandFailure, IOException {
+        channel.call(END_DRILL, Operation.EMPTY);
     }
 }
