@@ -123,4 +123,23 @@ class RunValueTest {
                                         files,
                                         Optional.of(Set.of(LabPart.ALERTS))))));
     }
+
+    @Test
+    void siteVersion_keepsItsRecordedBytes() throws IOException {
+        Origin origin =
+                new Origin("bob", "1a", "name: a", new LocalFiles(Set.of(ARTIFACT), Map.of()));
+
+        assertPinned(
+                RunValue.SITE_VERSION,
+                new SiteVersion(
+                        new AppliedFile(
+                                "0f",
+                                "alice",
+                                List.of("pause"),
+                                Map.of("web", "2b"),
+                                Map.of("web", origin)),
+                        "1f",
+                        1,
+                        "why"));
+    }
 }

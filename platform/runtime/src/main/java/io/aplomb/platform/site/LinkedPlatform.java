@@ -142,8 +142,8 @@ final class LinkedPlatform implements SitePlatform {
     }
 
     /**
-     * Tells the copy of the database which secret has its owner's password. The sites do not
-     * exchange that option, and {@code db shell} and {@code secret rotate} need it.
+     * Gives the copy of the database the name of the secret with its owner's password. The sites do
+     * not exchange that option, and {@code db shell} and {@code secret rotate} need it.
      */
     private static void nameOwnersSecret(SiteContext context)
             throws IOException, InterruptedException {
@@ -187,7 +187,7 @@ final class LinkedPlatform implements SitePlatform {
                 || SiteValkey.sets(context.node()).isEmpty()
                 || new SiteStore(context.node())
                         .find()
-                        .filter(site -> valkey.hasCopied(site.ticket().epoch(), attempt))
+                        .filter(site -> valkey.hasCopied(site, attempt))
                         .isPresent();
     }
 

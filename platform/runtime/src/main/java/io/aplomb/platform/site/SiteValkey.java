@@ -34,14 +34,18 @@ final class SiteValkey {
 
     private static final Duration SILENCE_LIMIT = Duration.ofSeconds(30);
 
-    /** The epoch and the attempt of the switchover whose keys this node has copied. */
+    /** The switchover whose keys this node has copied. */
     private volatile Attempt copied = Attempt.NONE;
 
     private boolean hasFetched;
     private long clearedEpoch;
 
-    private record Attempt(long epoch, long number) {
-        static final Attempt NONE = new Attempt(0, 0);
+    private record Attempt(String link, long epoch, long number) {
+        static final Attempt NONE = new Attempt("", 0, 0);
+
+        Attempt(Pairing site, long number) {
+            this(site.link().identity(), site.ticket().epoch(), number);
+        }
     }
 
     /** Returns the sets of a platform. */
@@ -52,8 +56,8 @@ final class SiteValkey {
                 .toList();
     }
 
-    boolean hasCopied(long epoch, long attempt) {
-        return copied.equals(new Attempt(epoch, attempt));
+    boolean hasCopied(Pairing site, long attempt) {
+        return copied.equals(new Attempt(site, attempt));
     }
 
     /** Performs one round at a standby site. */
@@ -63,7 +67,7 @@ final class SiteValkey {
         long epoch = site.ticket().epoch();
         if (theirs.step() == Step.FREEZING
                 && theirs.lossless()
-                && !hasCopied(epoch, theirs.attempt())) {
+                && !hasCopied(site, theirs.attempt())) {
             // Version 1.0.0-rc2 reports no platform, and cannot send the keys.
             for (ReplicaSet set :
                     active.readiness().platform().isPresent()
@@ -72,7 +76,7 @@ final class SiteValkey {
                 hasFetched = true;
                 fetch(context, set, active.sender());
             }
-            copied = new Attempt(epoch, theirs.attempt());
+            copied = new Attempt(site, theirs.attempt());
         } else if (theirs.step() == Step.ACTIVE
                 && active.readiness().platform().isPresent()
                 && site.ticket().lossless()

@@ -121,10 +121,18 @@ public record Pairing(
         return new Pairing(link, ticket, progress, configuration, alerts, writes, all);
     }
 
+    /** Returns a copy with the result of a drill. */
+    public Pairing withDrill(long nowMs, boolean passed, String text) {
+        return withAlert(Kind.DRILL, !passed).withEvent(nowMs, Kind.DRILL, text);
+    }
+
+    /** Returns whether this site's last drill has failed. */
+    public boolean hasFailedDrill() {
+        return alerts.contains(Kind.DRILL);
+    }
+
     /** Returns the result of this site's last drill, which the history always keeps. */
     public Optional<SiteEvent> lastDrill() {
-        return history.reversed().stream()
-                .filter(event -> event.kind() == Kind.DRILL || event.kind() == Kind.DRILL_FAILED)
-                .findFirst();
+        return history.reversed().stream().filter(event -> event.kind() == Kind.DRILL).findFirst();
     }
 }

@@ -35,9 +35,8 @@ public record SiteEvent(long number, long timeMs, Kind kind, String text) {
         REACHABLE,
         LAGGING,
         CAUGHT_UP,
-        /** A drill has passed. */
+        /** A drill has ended. */
         DRILL,
-        DRILL_FAILED,
         /** A kind that a later release has added. */
         UNKNOWN;
 

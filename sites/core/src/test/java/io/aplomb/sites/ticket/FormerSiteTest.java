@@ -58,7 +58,7 @@ class FormerSiteTest {
 
     @Test
     void lastDrill_outlastsALongHistory() {
-        Pairing site = survivor.withEvent(1, SiteEvent.Kind.DRILL_FAILED, "failed");
+        Pairing site = survivor.withDrill(1, false, "failed");
         for (int i = 0; i < 200; i++) {
             site = site.withEvent(2, SiteEvent.Kind.CONFIGURED, "set");
         }

@@ -7,7 +7,6 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DrillServer;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.sites.model.Pairing;
-import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.model.SiteOption;
 import io.aplomb.sites.model.Step;
 import io.aplomb.sites.node.Application;
@@ -132,13 +131,14 @@ final class Drill {
     private void record(boolean passed, String detail)
             throws CommandFailure, IOException, InterruptedException {
         String text = (passed ? "passed; " : "failed; ") + detail.lines().findFirst().orElse("");
-        SiteEvent.Kind kind = passed ? SiteEvent.Kind.DRILL : SiteEvent.Kind.DRILL_FAILED;
+
         call.store()
                 .commit(
                         known ->
                                 isMoving(known)
                                         ? known
-                                        : known.withEvent(System.currentTimeMillis(), kind, text));
+                                        : known.withDrill(
+                                                System.currentTimeMillis(), passed, text));
     }
 
     private Result measure() throws CommandFailure, IOException, InterruptedException {

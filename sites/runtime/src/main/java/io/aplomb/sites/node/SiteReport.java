@@ -6,7 +6,6 @@ import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Site;
-import io.aplomb.sites.model.SiteEvent;
 import io.aplomb.sites.ticket.Situation;
 import io.aplomb.storage.mirror.MirrorSummary;
 import java.time.Instant;
@@ -71,9 +70,7 @@ public record SiteReport(
                     .map(
                             event ->
                                     new LastDrill(
-                                            event.timeMs(),
-                                            event.kind() == SiteEvent.Kind.DRILL,
-                                            event.text()));
+                                            event.timeMs(), !site.hasFailedDrill(), event.text()));
         }
 
         String text() {

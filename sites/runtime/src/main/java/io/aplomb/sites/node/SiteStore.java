@@ -137,6 +137,8 @@ public record SiteStore(ClusterNode node) {
             if (each.number() >= before.nextAttempt()) {
                 if (each.kind().isAlert()) {
                     events.alert(after.name(), "site-" + each.kind().label(), each.text());
+                } else if (each.kind() == SiteEvent.Kind.DRILL && after.hasFailedDrill()) {
+                    events.alert(after.name(), "site-drill-failed", each.text());
                 }
                 events.timeline(kind(each), after.name(), each.text());
             }
@@ -160,7 +162,6 @@ public record SiteStore(ClusterNode node) {
                     LAGGING,
                     CAUGHT_UP,
                     DRILL,
-                    DRILL_FAILED,
                     UNKNOWN ->
                     null;
         };

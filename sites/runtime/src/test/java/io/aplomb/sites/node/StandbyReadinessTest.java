@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.sites.model.Link;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Site;
-import io.aplomb.sites.model.SiteEvent;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -104,8 +103,7 @@ class StandbyReadinessTest {
                         true,
                         0,
                         Optional.empty(),
-                        SiteReport.LastDrill.of(
-                                STANDBY.withEvent(0, SiteEvent.Kind.DRILL_FAILED, "failed; why")),
+                        SiteReport.LastDrill.of(STANDBY.withDrill(0, false, "failed; why")),
                         false);
         StandbyReadiness readiness = new StandbyReadiness(ACTIVE, has("", ""), Optional.of(failed));
 
