@@ -92,6 +92,14 @@ public record Platform(
         return used.isEmpty() ? database.map(Database::name).stream().toList() : used;
     }
 
+    /**
+     * Returns whether each node keeps the platform file with its local files, for the backups or
+     * for the other site.
+     */
+    public boolean keepsFile() {
+        return backups.isPresent() || link.isPresent();
+    }
+
     /** Returns whether this is the recovery site. */
     public boolean isRecoverySite() {
         return link.filter(each -> !each.main()).isPresent();

@@ -96,6 +96,15 @@ public record History(List<Release> releases) {
         return releases.stream().filter(each -> each.application.equals(application)).toList();
     }
 
+    /** Returns whether each application of a CIB has its last release. */
+    public boolean describes(Element cib) {
+        return Instance.all(cib).stream()
+                .map(Instance::application)
+                .distinct()
+                .map(this::of)
+                .allMatch(own -> !own.isEmpty() && own.getLast().isIn(cib));
+    }
+
     /** Returns the digests of the copies that the releases use, or are built from. */
     public Set<String> digests() {
         Set<String> digests = new TreeSet<>();
@@ -204,7 +213,7 @@ public record History(List<Release> releases) {
                 it.hasOrigin() ? Optional.of(read(it.getOrigin())) : Optional.empty());
     }
 
-    private static Origin read(HistoryProto.History.Origin it) {
+    static Origin read(HistoryProto.History.Origin it) {
         return new Origin(
                 it.getAuthor(),
                 it.getCommit(),
@@ -216,7 +225,7 @@ public record History(List<Release> releases) {
                         it.getTextsMap()));
     }
 
-    private static HistoryProto.History.Origin write(Origin origin) {
+    static HistoryProto.History.Origin write(Origin origin) {
         return HistoryProto.History.Origin.newBuilder()
                 .setAuthor(origin.author())
                 .setCommit(origin.commit())

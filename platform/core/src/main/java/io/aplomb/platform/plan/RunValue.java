@@ -49,6 +49,10 @@ public record RunValue<T>(String name, Function<T, ByteString> encoder, Decoder<
                     last -> last.map(RunValue::encode).orElse(ByteString.EMPTY),
                     RunValue::decodeLastRebuild);
 
+    /** The file and the releases that this site has, for the comparison with the other site. */
+    public static final RunValue<SiteVersion> SITE_VERSION =
+            new RunValue<>("site-version", SiteVersion::encode, SiteVersion::decode);
+
     /** The reader of a stored form. */
     public interface Decoder<T> {
         /** Returns the value. */

@@ -160,7 +160,7 @@ final class RunningSite {
                                             signs,
                                             desired.files().getOrDefault(name, Map.of())));
                         });
-        Set<String> secrets = new HashSet<>(desired.secrets());
+        Set<String> secrets = new HashSet<>(desired.sharedSecrets());
         secrets.addAll(desired.siteSecrets());
         return new Observed(
                 snapshot(hasData),
@@ -222,7 +222,8 @@ final class RunningSite {
                                     1,
                                     "",
                                     List.of(),
-                                    List.of()));
+                                    List.of(),
+                                    SiteStatus.Standby.UNKNOWN));
         }
         return new PlatformSnapshot(
                 0,

@@ -90,6 +90,14 @@ public record SiteStore(ClusterNode node) {
         }
     }
 
+    /**
+     * Returns the last state before the link was ended, which is kept while the other site may be
+     * writing.
+     */
+    public ReplicatedValue<Pairing> former() {
+        return new ReplicatedValue<>(node, TYPE, "former");
+    }
+
     /** Removes the state. */
     public void delete() throws IOException, InterruptedException {
         value().remove();
@@ -129,6 +137,8 @@ public record SiteStore(ClusterNode node) {
             if (each.number() >= before.nextAttempt()) {
                 if (each.kind().isAlert()) {
                     events.alert(after.name(), "site-" + each.kind().label(), each.text());
+                } else if (each.kind() == SiteEvent.Kind.DRILL && after.hasFailedDrill()) {
+                    events.alert(after.name(), "site-drill-failed", each.text());
                 }
                 events.timeline(kind(each), after.name(), each.text());
             }
