@@ -10,14 +10,17 @@ import io.aplomb.databases.admin.SetStatus;
 import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.node.Databases;
 import io.aplomb.databases.node.MemberClient;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.node.SiteGate;
+import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.Backups;
 import java.util.List;
+import java.util.Map;
 
 /** The replica sets, and {@code aplomb db}. */
-record DatabaseService(Databases databases, Backups backups) implements DaemonService {
+record DatabaseService(Databases databases, Backups backups, Sites sites) implements DaemonService {
     @Override
     public List<ResourceAgent> agents() {
         return List.of(databases.agent());
@@ -26,6 +29,11 @@ record DatabaseService(Databases databases, Backups backups) implements DaemonSe
     @Override
     public void addHandlers(Operations operations, DaemonContext daemon) {
         databases.addHandlers(operations);
+    }
+
+    @Override
+    public Map<String, MachineStreams.Service> streams() {
+        return Map.of(MemberClient.SEND_COPY.name(), databases::sendCopy);
     }
 
     @Override
@@ -52,7 +60,8 @@ record DatabaseService(Databases databases, Backups backups) implements DaemonSe
         databases.attach(
                 node,
                 new SiteGate(node, daemon.state())::database,
-                new MemberClient(daemon.transport(), daemon.pooled()));
+                new MemberClient(daemon.transport(), daemon.pooled()),
+                sites.streams(daemon.streams()));
     }
 
     @Override

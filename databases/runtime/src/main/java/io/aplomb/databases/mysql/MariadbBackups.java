@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -64,7 +66,7 @@ public final class MariadbBackups implements BackupEngine {
         return Rebuild.estimateBytes(() -> instance.connect(Session.TIMEOUT));
     }
 
-    private String backupProgram(String name) throws IOException {
+    static String backupProgram(Installation installation, String name) throws IOException {
         try {
             return installation.program(name);
         } catch (IOException missing) {
@@ -73,9 +75,36 @@ public final class MariadbBackups implements BackupEngine {
         }
     }
 
+    /** Returns the release series of mariadb-backup, such as 10.11. */
+    static String series(Installation installation) throws IOException, InterruptedException {
+        String text =
+                installation
+                        .account()
+                        .run(
+                                "sh",
+                                "-c",
+                                "\"$0\" --no-defaults --version 2>&1",
+                                backupProgram(installation, "mariadb-backup"));
+        Matcher version = Pattern.compile("(\\d+\\.\\d+)\\.\\d+\\S*-MariaDB").matcher(text);
+        if (!version.find()) {
+            throw new IOException("mariadb-backup does not state its version: " + text.strip());
+        }
+        return version.group(1);
+    }
+
     @Override
     public Dump dump(Path work) throws IOException {
-        List<String> command = new ArrayList<>(List.of(backupProgram("mariadb-backup")));
+        return new Dump(
+                "base.xbstream",
+                account.command(streamCommand(installation, work)),
+                Map.of(),
+                () -> {});
+    }
+
+    /** Returns the command that writes a copy of the running server to its standard output. */
+    static List<String> streamCommand(Installation installation, Path work) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of(backupProgram(installation, "mariadb-backup")));
         command.addAll(installation.defaults());
         command.addAll(
                 List.of(
@@ -83,10 +112,10 @@ public final class MariadbBackups implements BackupEngine {
                         "--stream=xbstream",
                         "--datadir=" + installation.data(),
                         "--socket=" + installation.socket(),
-                        "--user=" + account.name(),
+                        "--user=" + installation.account().name(),
                         "--target-dir=" + work,
                         "--tmpdir=" + work));
-        return new Dump("base.xbstream", account.command(command), Map.of(), () -> {});
+        return command;
     }
 
     /**
@@ -159,19 +188,23 @@ public final class MariadbBackups implements BackupEngine {
 
     @Override
     public List<String> unpack(Path data) throws IOException {
-        return account.command(
-                List.of(backupProgram("mbstream"), "--extract", "--directory=" + data));
+        return account.command(unpackCommand(installation, data));
     }
 
-    @Override
-    public Recovered recover(Path work, Path data, Replay replay)
+    /** Returns the command that writes the files of such a copy into a directory. */
+    static List<String> unpackCommand(Installation installation, Path data) throws IOException {
+        return List.of(backupProgram(installation, "mbstream"), "--extract", "--directory=" + data);
+    }
+
+    /** Makes an unpacked copy consistent, by applying the redo log that was written meanwhile. */
+    static void prepare(Installation installation, Path work, Path data)
             throws IOException, InterruptedException {
-        List<BinlogReplay> parts = BinlogReplay.until(plan(data, replay), replay.targetMs());
+        Account account = installation.account();
         // A table with DATA DIRECTORY is copied into its database, with a link to the live file.
         account.run("find", data + "/", "-name", "*.isl", "-delete");
         account.run(
                 List.of(
-                        backupProgram("mariadb-backup"),
+                        backupProgram(installation, "mariadb-backup"),
                         "--defaults-file=" + data.resolve("backup-my.cnf"),
                         "--prepare",
                         "--target-dir=" + data,
@@ -179,6 +212,22 @@ public final class MariadbBackups implements BackupEngine {
                 Map.of(),
                 "",
                 Instance.LONG_LIMIT);
+    }
+
+    /** Returns the file, the offset and the GTIDs of an unpacked copy, separated by white space. */
+    static String recordedPosition(Account account, Path data) throws IOException {
+        StringBuilder recorded = new StringBuilder();
+        for (String name : POSITION_FILES) {
+            recorded.append(account.read(data.resolve(name)));
+        }
+        return recorded.toString();
+    }
+
+    @Override
+    public Recovered recover(Path work, Path data, Replay replay)
+            throws IOException, InterruptedException {
+        List<BinlogReplay> parts = BinlogReplay.until(plan(data, replay), replay.targetMs());
+        prepare(installation, work, data);
         try (RestoredServer server =
                 new RestoredServer(installation, work, data, RESTORED_OPTIONS)) {
             server.connect().close();
@@ -222,12 +271,9 @@ public final class MariadbBackups implements BackupEngine {
 
     private List<BinlogReplay> plan(Path data, Replay replay)
             throws IOException, InterruptedException {
-        StringBuilder recorded = new StringBuilder();
-        for (String name : POSITION_FILES) {
-            recorded.append(account.read(data.resolve(name)).replaceFirst("^\\S+", ""));
-        }
+        String recorded = recordedPosition(account, data).replaceFirst("^\\S+", "");
         String end = replay.position().substring(replay.position().indexOf(':') + 1);
-        return BinlogReplay.plan(replay.files(), Gtid.parse(recorded.toString()), Gtid.parse(end));
+        return BinlogReplay.plan(replay.files(), Gtid.parse(recorded), Gtid.parse(end));
     }
 
     @Override

@@ -377,16 +377,21 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                     "sql_select_limit would cut the clone short; on the primary, run: SET GLOBAL sql_select_limit = DEFAULT");
         }
         new MariadbDump(installation, upstream, scratch).run(primary);
+        try (Session copy = scratch.connect()) {
+            return setPosition(upstream, scratch, copy.text("@@gtid_slave_pos"));
+        }
+    }
+
+    /** Records from which GTIDs a copy replicates, and returns its directory. */
+    static Path setPosition(Upstream upstream, ScratchServer scratch, String gtids)
+            throws IOException, InterruptedException {
         try (Session copy = scratch.connect();
                 Session source = upstream.connect()) {
             String position =
-                    Gtid.format(
-                            Gtid.latest(
-                                    withUnloggedDomains(
-                                            Gtid.parse(copy.text("@@gtid_slave_pos")), source)));
+                    Gtid.format(Gtid.latest(withUnloggedDomains(Gtid.parse(gtids), source)));
             copy.execute(
                     "RESET SLAVE ALL", "SET GLOBAL gtid_slave_pos = " + Session.literal(position));
-            new DataDirectory(installation.account(), scratch.data())
+            new DataDirectory(scratch.installation().account(), scratch.data())
                     .write(Marker.INITIAL_GTIDS, initialState(position, source));
         }
         return scratch.data();

@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A consistent copy of a primary's data into a temporary server, by mariadb-dump.
+ * A consistent copy of a primary's data into a temporary server, by mariadb-dump. It serves where a
+ * {@link MariadbClone} is impossible.
  *
  * <p>A snapshot covers only InnoDB. The other tables are copied first, under a lock that lasts
  * until the snapshot of the rest has been taken. Only writes to those tables wait meanwhile.
@@ -40,6 +41,24 @@ record MariadbDump(Installation installation, Upstream upstream, ScratchServer s
 
     private static final List<String> EVERYTHING =
             List.of("--all-databases", "--routines", "--events", "--master-data", "--gtid");
+
+    /** Returns what a dump of a server would not copy exactly, with advice. */
+    static List<String> losses(Session session) throws IOException {
+        List<String> lines = new ArrayList<>();
+        List<Table> rounded = FloatValues.rounded(session);
+        if (!rounded.isEmpty()) {
+            lines.add(
+                    "a dump rounds the FLOAT values of %s to six digits; change those columns to DOUBLE"
+                            .formatted(Tables.names(rounded)));
+        }
+        List<Table> versioned = Tables.versioned(session);
+        if (!versioned.isEmpty() && !Tables.dumpsHistory(session)) {
+            lines.add(
+                    "a dump loses the history of %s; use MariaDB 10.11 or later, and no history by transaction"
+                            .formatted(Tables.names(versioned)));
+        }
+        return lines;
+    }
 
     /** Copies all databases. The session on the primary is used only for queries. */
     void run(Session primary) throws IOException, InterruptedException {

@@ -43,6 +43,7 @@ final class MysqlContents implements Contents {
     /** Separates the definition of the key and two of its values, in a cursor or a range. */
     private static final String SEPARATOR = "/";
 
+    private final Instance instance;
     private final Engine engine;
     private final YieldingSession reader;
     private final YieldingSession holder;
@@ -53,6 +54,7 @@ final class MysqlContents implements Contents {
     private String heldTable = "";
 
     MysqlContents(Instance instance) {
+        this.instance = instance;
         this.engine = instance.environment().settings().engine();
         this.reader = new YieldingSession(instance);
         this.holder = new YieldingSession(instance);
@@ -84,6 +86,8 @@ final class MysqlContents implements Contents {
 
     private Set<String> rounded() throws IOException {
         return Tables.clones(engine)
+                        && reader.run(session -> MariadbClone.lastingObstacle(instance, session))
+                                .isPresent()
                 ? reader.run(FloatValues::rounded).stream()
                         .map(table -> TableNames.join(List.of(table.database(), table.name())))
                         .collect(Collectors.toSet())

@@ -19,6 +19,7 @@ import io.aplomb.databases.server.ImportTarget;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -269,7 +270,7 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public List<String> uncovered() throws IOException {
         try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
-            return Tables.uncovered(session, environment.settings().engine());
+            return Tables.uncovered(session, instance);
         }
     }
 
@@ -284,7 +285,7 @@ public final class MysqlServer implements DatabaseServer {
     @Override
     public List<String> sessionWarnings() throws IOException {
         try (Session session = instance.connect(Session.TIMEOUT)) {
-            return Tables.warnings(session, environment.settings().engine());
+            return Tables.warnings(session, instance);
         }
     }
 
@@ -383,6 +384,11 @@ public final class MysqlServer implements DatabaseServer {
         } catch (IOException failed) {
             throw new IOException("cannot connect to the primary: " + failed.getMessage(), failed);
         }
+    }
+
+    @Override
+    public void sendCopy(Socket socket) throws IOException, InterruptedException {
+        new MariadbDonor(instance).send(socket);
     }
 
     @Override

@@ -173,10 +173,19 @@ final class Rebuild {
         ScratchServer scratch = instance.scratch();
         Dialect dialect = instance.dialect();
         account.run("mkdir", "-m", "700", scratch.data().toString());
-        dialect.createSystemTables(scratch.data());
+        Optional<String> position =
+                dialect instanceof MariadbDialect
+                        ? new MariadbClone(instance, upstream).copyTo(scratch.data(), primary)
+                        : Optional.empty();
+        if (position.isEmpty()) {
+            dialect.createSystemTables(scratch.data());
+        }
         environment.processes().startTemporary(account, scratch.command(dialect.commonOptions()));
         instance.await(scratch::connect).close();
-        Path copy = dialect.copy(upstream, primary, scratch);
+        Path copy =
+                position.isPresent()
+                        ? MariadbDialect.setPosition(upstream, scratch, position.get())
+                        : dialect.copy(upstream, primary, scratch);
         // Only a complete shutdown makes the copy durable.
         if (!environment.processes().isRunning()) {
             throw new IOException("the temporary server has exited during the clone");

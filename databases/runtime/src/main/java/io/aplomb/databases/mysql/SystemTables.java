@@ -61,7 +61,7 @@ record SystemTables(Instance instance) {
     }
 
     /** Returns 10.11 for 10.11.6-MariaDB. */
-    private static String series(String version) {
+    static String series(String version) {
         return version.replaceFirst("(?s)^(\\d+\\.\\d+).*", "$1");
     }
 }

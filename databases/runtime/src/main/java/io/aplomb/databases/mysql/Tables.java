@@ -5,6 +5,7 @@ import io.aplomb.databases.server.HandOverCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The queries for the applications' tables that replication handles badly. */
@@ -54,6 +55,11 @@ final class Tables {
         return select(session, "AND engine <> 'InnoDB' ORDER BY 1, 2");
     }
 
+    /** Returns whether a table's storage engine keeps rows of its own. */
+    static boolean hasRows(Table table) {
+        return !WITHOUT_ROWS.contains(table.engine());
+    }
+
     /** Returns the {@code table_type} of a table, which is empty if it does not exist. */
     static String type(Session session, Table table) throws IOException {
         return session.row(
@@ -81,12 +87,11 @@ final class Tables {
     }
 
     /** See {@link MysqlServer#uncovered}. */
-    static List<String> uncovered(Session session, Engine engine) throws IOException {
+    static List<String> uncovered(Session session, Instance instance) throws IOException {
+        Engine engine = instance.environment().settings().engine();
         List<Table> tables = new ArrayList<>(nontransactional(session));
         tables.removeIf(
-                table ->
-                        WITHOUT_ROWS.contains(table.engine())
-                                || (clones(engine) && CLONED.contains(table.engine())));
+                table -> !hasRows(table) || (clones(engine) && CLONED.contains(table.engine())));
         List<String> lines = new ArrayList<>();
         if (!tables.isEmpty()) {
             lines.add(
@@ -94,25 +99,29 @@ final class Tables {
                             .formatted(names(tables)));
         }
         if (clones(engine)) {
-            List<Table> rounded = FloatValues.rounded(session);
-            if (!rounded.isEmpty()) {
-                lines.add(
-                        "a clone rounds the FLOAT values of %s to six digits; change those columns to DOUBLE"
-                                .formatted(names(rounded)));
-            }
-            List<Table> versioned = versioned(session);
-            if (!versioned.isEmpty() && !dumpsHistory(session)) {
-                lines.add(
-                        "a clone loses the history of %s; use MariaDB 10.11 or later, and no history by transaction"
-                                .formatted(names(versioned)));
+            Optional<String> obstacle = MariadbClone.lastingObstacle(instance, session);
+            if (obstacle.isPresent()) {
+                for (String loss : MariadbDump.losses(session)) {
+                    lines.add(
+                            "a clone is a dump, because %s, and %s"
+                                    .formatted(obstacle.get(), loss));
+                }
             }
         }
         return lines;
     }
 
     /** Returns the advice about tables that are covered, but make a recovery slow. */
-    static List<String> warnings(Session session, Engine engine) throws IOException {
+    static List<String> warnings(Session session, Instance instance) throws IOException {
+        Engine engine = instance.environment().settings().engine();
         List<String> warnings = new ArrayList<>();
+        if (clones(engine)) {
+            try {
+                MariadbBackups.backupProgram(instance.installation(), "mariadb-backup");
+            } catch (IOException missing) {
+                warnings.add("Warning: a clone is a slow dump, because " + missing.getMessage());
+            }
+        }
         List<Table> cloned =
                 nontransactional(session).stream()
                         .filter(table -> CLONED.contains(table.engine()))

@@ -14,10 +14,13 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +53,7 @@ public final class Databases implements AutoCloseable {
     /** Whether the node's state has caught up. Until then it may show an earlier session. */
     private volatile boolean caughtUp;
 
+    private volatile @Nullable MachineStreams streams;
     private volatile @Nullable Arbitrators arbitrators;
     private volatile @Nullable VerificationSchedule verifications;
     private volatile Function<String, WritePermission> permissions = _ -> WritePermission.UNKNOWN;
@@ -75,10 +79,15 @@ public final class Databases implements AutoCloseable {
      *
      * @param site gives the site's permission for a set, by its name
      * @param peers reaches the members on the other machines
+     * @param streams reaches them, and the servers of the other site, for clones
      */
     public void attach(
-            ClusterNode started, Function<String, WritePermission> site, MemberClient peers) {
+            ClusterNode started,
+            Function<String, WritePermission> site,
+            MemberClient peers,
+            MachineStreams streams) {
         close();
+        this.streams = streams;
         this.peers = peers;
         permissions = site;
         resumedSession.set(0);
@@ -196,6 +205,7 @@ public final class Databases implements AutoCloseable {
                 Long.toString(member.session()).getBytes(StandardCharsets.US_ASCII),
                 AtomicFile.Mode.PRIVATE,
                 AtomicFile.Option.NO_SYNC);
+        Optional.ofNullable(streams).ifPresent(member::connect);
         members.put(name, member);
         member.start();
     }
@@ -296,6 +306,15 @@ public final class Databases implements AutoCloseable {
                 .on(MemberClient.CAN_ROLL_BACK, set -> member(set).upgrader().canRollBack())
                 .on(MemberClient.COPY, request -> member(request.set()).copyData(request.id()))
                 .onVoid(MemberClient.REMOVE_COPY, set -> member(set).removeCopy());
+    }
+
+    /** Serves the stream of {@link MemberClient#SEND_COPY}. */
+    public void sendCopy(Call call, Socket socket) throws IOException {
+        try {
+            member(call.request(MemberClient.SEND_COPY)).sendCopy(socket);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void addAccessHandlers(Operations operations) {

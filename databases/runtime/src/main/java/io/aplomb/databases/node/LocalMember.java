@@ -26,11 +26,13 @@ import io.aplomb.databases.server.ImportTarget;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.verify.ContentSessions;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -259,6 +261,15 @@ final class LocalMember {
 
     ContentSessions contents() {
         return contents;
+    }
+
+    /** Lets the server clone another through the daemons. Call it before {@link #start}. */
+    void connect(MachineStreams streams) {
+        environment.connect(streams);
+    }
+
+    void sendCopy(Socket socket) throws IOException, InterruptedException {
+        server.sendCopy(socket);
     }
 
     void checkClone() throws IOException, InterruptedException {

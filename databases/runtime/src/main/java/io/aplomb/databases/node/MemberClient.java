@@ -42,6 +42,10 @@ public record MemberClient(Transport transport, Transport pooled) {
     public static final Operation<String, ServerStatus> STATUS_AT_OTHER_SITE =
             new Operation<>("databases.status-at-other-site", String.class, ServerStatus.class);
 
+    /** The request that opens a stream with a copy of the files of a set's server. */
+    public static final Operation<String, Empty> SEND_COPY =
+            Operation.of("databases.send-copy", String.class);
+
     static final Operation<ContentRequest, ContentRequest.Reply> READ =
             new Operation<>("databases.read", ContentRequest.class, ContentRequest.Reply.class);
     static final Operation<String, ServerStatus> STATUS =

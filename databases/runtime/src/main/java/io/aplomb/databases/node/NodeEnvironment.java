@@ -10,10 +10,14 @@ import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.control.MachineStreams;
+import io.aplomb.host.rpc.Call;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -26,6 +30,7 @@ final class NodeEnvironment implements Environment {
     private final Reports reports;
     private final AtomicLong rebuilds = new AtomicLong();
     private volatile String progress = "";
+    private volatile Optional<MachineStreams> streams = Optional.empty();
 
     /** The receiver of the changes that an engine reports in the middle of a step. */
     interface Reports {
@@ -76,6 +81,18 @@ final class NodeEnvironment implements Environment {
     @Override
     public Duration silence() {
         return Duration.ofMillis(SafetySettings.of(node.state().cib()).settings().silenceMs());
+    }
+
+    /** Lets the server of a member {@linkplain #requestCopy request copies}. */
+    void connect(MachineStreams machines) {
+        streams = Optional.of(machines);
+    }
+
+    @Override
+    public Socket requestCopy(String name) throws IOException {
+        return streams.isEmpty()
+                ? Environment.super.requestCopy(name)
+                : streams.get().open(name, Call.of(MemberClient.SEND_COPY, set().name()));
     }
 
     @Override

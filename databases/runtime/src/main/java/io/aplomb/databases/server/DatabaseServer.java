@@ -9,6 +9,7 @@ import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
 import io.aplomb.databases.model.Settings;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -195,6 +196,11 @@ public interface DatabaseServer extends AutoCloseable {
      * nothing, and is thread-safe.
      */
     void checkClone() throws IOException, InterruptedException;
+
+    /** Serves another node's {@link Environment#requestCopy}. Thread-safe. */
+    default void sendCopy(Socket socket) throws IOException, InterruptedException {
+        throw new IOException("this engine sends no copy of its files");
+    }
 
     /**
      * Lets new members and the {@linkplain Settings#remoteServers servers of the other site}

@@ -6,6 +6,7 @@ import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,6 +55,14 @@ public interface Environment {
     /** Returns the time without a heartbeat after which the cluster considers a node lost. */
     default Duration silence() {
         return Duration.ofMillis(SafetySettings.DEFAULT.silenceMs());
+    }
+
+    /**
+     * Opens an authenticated stream to the {@link DatabaseServer#sendCopy} of a member, or of a
+     * server at the other site. The caller must close it.
+     */
+    default Socket requestCopy(String node) throws IOException {
+        throw new IOException("there is no connection to the daemon of " + node);
     }
 
     /** Returns the processes of the server. */

@@ -17,6 +17,9 @@ import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -157,7 +160,7 @@ final class MariadbServerTest extends EngineScenarios {
     }
 
     @Test
-    void aCloneKeepsFloatValuesAndHistories_orTheStatusNamesTheTable() throws Exception {
+    void aDumpKeepsFloatValuesAndHistories_orIsRefusedOrAnnounced() throws Exception {
         TestNode replica = replicas().getLast();
         try (Session client = primary().client();
                 Session administrator = primary().administrator()) {
@@ -172,10 +175,16 @@ final class MariadbServerTest extends EngineScenarios {
                     "CREATE TABLE app.samples (id INT, f FLOAT)");
             administrator.execute(
                     "CREATE TRIGGER app.counts BEFORE UPDATE ON app.places FOR EACH ROW SET NEW.n = OLD.n + 1");
-            assertThat(primary().server().uncovered())
-                    .singleElement()
-                    .asString()
-                    .contains("rounds the FLOAT values of app.samples to");
+            primary().sendsCopies = false;
+            try {
+                assertThatThrownBy(() -> follow(replica, false, Member.Request.CLONE))
+                        .hasMessageContainingAll("unknown request", "FLOAT values of app.samples");
+            } finally {
+                primary().sendsCopies = true;
+            }
+            client.execute("CREATE TABLE app.volatile_rows (id INT) ENGINE = MEMORY");
+            assertThat(primary().server().uncovered().getLast())
+                    .contains("app.volatile_rows (MEMORY)", "FLOAT values of app.samples to");
             client.execute("ALTER TABLE app.samples MODIFY f DOUBLE");
             assertThat(primary().server().unsafeSchemaChanges()).isGreaterThan(changes);
 
@@ -198,9 +207,81 @@ final class MariadbServerTest extends EngineScenarios {
                                             primary().server()::contents,
                                             replica.server()::contents)))
                     .anyMatch(line -> line.startsWith("DIFFERS app.places"));
-            client.execute("DROP TABLE app.places, app.prices, app.samples");
+            client.execute("DROP TABLE app.places, app.prices, app.samples, app.volatile_rows");
         }
         follow(replica, true);
+    }
+
+    @Test
+    void aCloneCopiesTheFiles_includingWhatADumpCannotCopy() throws Exception {
+        TestNode replica = replicas().getLast();
+        int copies = primary().copies();
+        try (Session client = primary().client();
+                Session administrator = primary().administrator()) {
+            client.execute(
+                    "CREATE TABLE app.readings (f FLOAT)",
+                    "INSERT INTO app.readings VALUES (16777215)",
+                    "CREATE TABLE app.rates (p INT, s BIGINT UNSIGNED AS ROW START, e BIGINT UNSIGNED AS ROW END,"
+                            + " PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING",
+                    "CREATE TABLE app.notes ENGINE = Aria AS SELECT seq FROM app.seq_1_to_100",
+                    "CREATE TABLE app.gone (id INT)",
+                    "CREATE VIEW app.invalid AS SELECT id FROM app.gone",
+                    "DROP TABLE app.gone");
+            // The copy's position must include a transaction of another server in another domain.
+            administrator.execute(
+                    "SET gtid_domain_id = 7, server_id = 7",
+                    "INSERT INTO app.readings VALUES (1)",
+                    "SET gtid_domain_id = DEFAULT, server_id = DEFAULT");
+            assertThat(primary().server().uncovered()).isEmpty();
+
+            follow(replica, false, Member.Request.CLONE);
+
+            assertThat(primary().copies()).isEqualTo(copies + 1);
+            client.execute("INSERT INTO app.notes VALUES (101)");
+            awaitValue(replica, "SELECT COUNT(*) FROM app.notes", "101");
+            awaitValue(replica, "SELECT CAST(SUM(f) AS SIGNED) FROM app.readings", "16777216");
+            assertThat(replica.data()).isDirectoryNotContaining("glob:**/*backup*");
+            client.execute(
+                    "DROP VIEW app.invalid", "DROP TABLE app.readings, app.rates, app.notes");
+        }
+        follow(replica, true);
+    }
+
+    /** mariadb-backup copies a MyISAM table while it holds its lock. */
+    @Test
+    void aReceiverThatFallsSilentDoesNotKeepThePrimaryLocked() throws Exception {
+        try (Session client = primary().client();
+                Session administrator = primary().administrator()) {
+            client.execute("CREATE TABLE app.pages (text LONGTEXT) ENGINE = MyISAM");
+            administrator.executeUnlogged(
+                    "INSERT INTO app.pages SELECT REPEAT('x', 1000000) FROM app.seq_1_to_64");
+            try (Socket socket = replicas().getLast().requestCopy(primary().node())) {
+                readUntil(socket.getInputStream(), "app/pages.MYD");
+                CompletableFuture<Boolean> write =
+                        inBackground(
+                                primary().client(),
+                                "SET STATEMENT lock_wait_timeout = 40 FOR INSERT INTO app.pages VALUES ('y')");
+                Polling.await(
+                        "the lock",
+                        () ->
+                                administrator.holds(
+                                        "EXISTS (SELECT 1 FROM information_schema.processlist WHERE state = 'Waiting for backup lock')"),
+                        () -> "");
+                assertThat(write.join()).as("the write, before the limit for silence").isTrue();
+            }
+            client.execute("DROP TABLE app.pages");
+        }
+    }
+
+    private static void readUntil(InputStream in, String text) throws IOException {
+        String window = "";
+        while (!window.contains(text)) {
+            byte[] next = in.readNBytes(1 << 16);
+            assertThat(next).as("the data before " + text).isNotEmpty();
+            window =
+                    window.substring(Math.max(0, window.length() - text.length()))
+                            + new String(next, StandardCharsets.ISO_8859_1);
+        }
     }
 
     @Test

@@ -9,14 +9,20 @@ import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.host.security.Pem;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.mariadb.jdbc.Configuration;
@@ -28,6 +34,13 @@ import org.mariadb.jdbc.Driver;
 final class TestNode implements Environment {
     static final String PASSWORD = "it's a \\ secret";
 
+    /** The nodes of all tests, by their state directories. */
+    private static final Map<Path, TestNode> NODES = new ConcurrentHashMap<>();
+
+    /** Whether other nodes reach this one's daemon. */
+    volatile boolean sendsCopies = true;
+
+    private final AtomicInteger copies = new AtomicInteger();
     private final String name;
     private final AtomicReference<ReplicaSet> set;
     volatile String replicationSecret;
@@ -53,6 +66,7 @@ final class TestNode implements Environment {
         this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
         this.installation = Installation.find(this);
         this.server = set().isGalera() ? GaleraServer.open(this) : MysqlServer.open(this);
+        NODES.put(state, this);
     }
 
     DatabaseServer server() {
@@ -138,6 +152,33 @@ final class TestNode implements Environment {
     @Override
     public String secret(String secret) {
         return secret.equals(settings().replicationSecret()) ? replicationSecret : PASSWORD;
+    }
+
+    /** Returns the number of copies of its files that other nodes have requested. */
+    int copies() {
+        return copies.get();
+    }
+
+    @Override
+    public Socket requestCopy(String node) throws IOException {
+        TestNode donor = Objects.requireNonNull(NODES.get(state.resolveSibling(node + "-state")));
+        if (!donor.sendsCopies) {
+            throw new IOException("unknown request");
+        }
+        donor.copies.incrementAndGet();
+        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Socket client = new Socket(listening.getInetAddress(), listening.getLocalPort());
+            Socket accepted = listening.accept();
+            Thread.startVirtualThread(
+                    new FutureTask<>(
+                            () -> {
+                                try (accepted) {
+                                    donor.server.sendCopy(accepted);
+                                    return "";
+                                }
+                            }));
+            return client;
+        }
     }
 
     @Override

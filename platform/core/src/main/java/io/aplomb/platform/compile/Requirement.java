@@ -181,11 +181,13 @@ public record Requirement(
                         "galera-4",
                         "/usr/lib/*/libgalera_smm.so",
                         "/usr/lib64/*/libgalera_smm.so");
-                install(on, "mariadb-backup", "mariadb-backup");
                 install(on, "socat", "socat");
                 if (on.size() % 2 == 0) {
                     install(platform.witness().stream().toList(), "galera-arbitrator-4", "garbd");
                 }
+            }
+            if (database.engine().isMariadb()) {
+                install(on, "mariadb-backup", "mariadb-backup");
             }
         }
 
@@ -224,9 +226,6 @@ public record Requirement(
             if (backups.location().startsWith("sftp:")) {
                 install(platform.nodes(), "openssh-client", "ssh");
             }
-            platform.database()
-                    .filter(each -> each.engine().isMariadb() && !each.engine().isGroup())
-                    .ifPresent(each -> install(each.on(), "mariadb-backup", "mariadb-backup"));
         }
     }
 }

@@ -1,0 +1,170 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.model.ReplicaSet;
+import io.aplomb.databases.mysql.Tables.Table;
+import io.aplomb.databases.server.Account;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A clone of a MariaDB primary by a copy of its files, which {@link MariadbDonor} sends. Where that
+ * is impossible, the caller makes a {@link MariadbDump}. Not thread-safe.
+ */
+record MariadbClone(Instance instance, Upstream upstream) {
+    private static final Logger LOG = LoggerFactory.getLogger(MariadbClone.class);
+
+    /** The storage engines besides InnoDB whose rows mariadb-backup copies. */
+    private static final Set<String> COPIED = Set.of("MyISAM", "Aria", "CSV", "ARCHIVE");
+
+    private static final String HAS_KEYS =
+            "EXISTS (SELECT 1 FROM information_schema.plugins WHERE plugin_type = 'ENCRYPTION' AND plugin_status = 'ACTIVE')";
+
+    /** Removes the files in which mariadb-backup describes the copy in the directory $0. */
+    private static final String REMOVE_DESCRIPTIONS =
+            "cd \"$0\"; find . -maxdepth 1 -type f \\( -name 'xtrabackup_*' -o -name 'mariadb_backup_*' -o -name backup-my.cnf \\) -delete";
+
+    /**
+     * Returns why every clone of a primary is a dump; nothing if its files can be copied.
+     *
+     * @param instance the local server, which may be that primary
+     */
+    static Optional<String> lastingObstacle(Instance instance, Session primary) throws IOException {
+        ReplicaSet set = instance.environment().set();
+        if (set.isGalera()) {
+            return Optional.of("the primary is a Galera server");
+        }
+        if (set.settings().blocksWithoutReplica() && set.members().size() <= 2) {
+            // mariadb-backup waits for the commits, and these wait for the clone.
+            return Optional.of("commits wait for the only replica");
+        }
+        List<Table> others =
+                Tables.nontransactional(primary).stream()
+                        .filter(table -> Tables.hasRows(table) && !COPIED.contains(table.engine()))
+                        .toList();
+        if (!others.isEmpty()) {
+            return Optional.of("mariadb-backup cannot copy " + Tables.names(others));
+        }
+        return primary.holds(HAS_KEYS)
+                ? Optional.of("the files may be encrypted with a key of the primary's machine")
+                : Optional.empty();
+    }
+
+    /**
+     * Fills an empty directory with a consistent copy of the primary's files.
+     *
+     * @return the copy's GTID position; nothing if the directory is still empty, and a dump is to
+     *     be made
+     */
+    Optional<String> copyTo(Path data, Session primary) throws IOException, InterruptedException {
+        Optional<String> obstacle = lastingObstacle(instance, primary);
+        if (obstacle.isEmpty()
+                && instance.environment().settings().blocksWithoutReplica()
+                && primary.status("Rpl_semi_sync_master_clients").equals("0")) {
+            obstacle = Optional.of("commits wait for a replica");
+        }
+        if (obstacle.isPresent()) {
+            LOG.info("the clone is a dump, because {}", obstacle.get());
+            return Optional.empty();
+        }
+        String server = primary.text("@@server_id");
+        CopyStream opened;
+        try {
+            opened = open(primary);
+        } catch (IOException unavailable) {
+            requireExactDump(primary, String.valueOf(unavailable.getMessage()));
+            return Optional.empty();
+        }
+        try (CopyStream stream = opened) {
+            receive(stream, data);
+        }
+        String position = position(data, server);
+        MariadbBackups.prepare(instance.installation(), data, data);
+        instance.installation().account().run("sh", "-ec", REMOVE_DESCRIPTIONS, data.toString());
+        return Optional.of(position);
+    }
+
+    private CopyStream open(Session primary) throws IOException, InterruptedException {
+        Installation installation = instance.installation();
+        String own = MariadbBackups.series(installation);
+        String theirs = SystemTables.series(primary.text("@@version"));
+        if (!own.equals(theirs)) {
+            throw new IOException(
+                    "mariadb-backup %s cannot prepare the files of MariaDB %s"
+                            .formatted(own, theirs));
+        }
+        CopyStream stream = new CopyStream(instance.environment().requestCopy(upstream.node()));
+        try {
+            String refusal = stream.receiveVerdict();
+            if (!refusal.isEmpty()) {
+                throw new IOException(upstream + ": " + refusal);
+            }
+            return stream;
+        } catch (IOException failed) {
+            stream.close();
+            throw failed;
+        }
+    }
+
+    /** Fails if a dump would change data. The status has not announced that in these cases. */
+    private static void requireExactDump(Session primary, String reason) throws IOException {
+        List<String> losses = MariadbDump.losses(primary);
+        if (!losses.isEmpty()) {
+            throw new IOException(
+                    "the files cannot be copied (%s), and %s".formatted(reason, losses.getFirst()));
+        }
+        LOG.warn("the clone is a dump, because the files cannot be copied: {}", reason);
+    }
+
+    private void receive(CopyStream stream, Path data) throws IOException, InterruptedException {
+        Installation installation = instance.installation();
+        try (PipedProgram unpack =
+                new PipedProgram(
+                        installation.account(),
+                        MariadbBackups.unpackCommand(installation, data),
+                        process -> {
+                            stream.receiveData(process.getOutputStream());
+                            String problem = stream.receiveVerdict();
+                            if (!problem.isEmpty()) {
+                                throw new IOException(upstream + ": " + problem);
+                            }
+                            process.getOutputStream().close();
+                        })) {
+            if (!unpack.awaitTransfer(Instance.LONG_LIMIT)) {
+                throw new IOException("the copy does not end");
+            }
+            unpack.requireSuccess();
+        }
+    }
+
+    /**
+     * Has the primary translate the copy's place in its binary log. The GTIDs that mariadb-backup
+     * records omit the transactions that the server logged under an earlier {@code server_id}.
+     *
+     * @param server the primary's {@code server_id} before the copy; each start changes it
+     */
+    private String position(Path data, String server) throws IOException {
+        Account account = instance.installation().account();
+        String[] place = MariadbBackups.recordedPosition(account, data).split("\\s+", -1);
+        if (place.length < 2 || !place[1].matches("\\d{1,18}")) {
+            throw new IOException("mariadb-backup has recorded no position in the binary log");
+        }
+        try (Session primary = upstream.connect()) {
+            String position =
+                    primary.text(
+                            "IFNULL(BINLOG_GTID_POS(%s, %s), 'unknown')"
+                                    .formatted(Session.literal(place[0]), place[1]));
+            if (!primary.text("@@server_id").equals(server)) {
+                throw new IOException("the primary has been restarted during the copy");
+            }
+            if (position.equals("unknown")) {
+                throw new IOException("the primary no longer has the log that follows the copy");
+            }
+            return position;
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.aplomb.databases.mysql;
+
+import io.aplomb.databases.server.Account;
+import io.aplomb.host.process.SystemPrograms;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A program of the server's account, with a thread that reads its output or writes its input. Not
+ * thread-safe.
+ */
+final class PipedProgram implements AutoCloseable {
+    private static final int TAIL_BYTES = 4_096;
+
+    private final String name;
+    private final Process process;
+    private final FutureTask<String> transfer;
+    private final FutureTask<String> errors;
+
+    /** The work of the thread. */
+    interface Transfer {
+        void run(Process process) throws IOException;
+    }
+
+    PipedProgram(Account account, List<String> command, Transfer work) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(account.command(command)).directory(Path.of("/").toFile());
+        builder.environment().clear();
+        builder.environment().putAll(SystemPrograms.ENVIRONMENT);
+        Process started = builder.start();
+        this.name = String.valueOf(Path.of(command.getFirst()).getFileName());
+        this.process = started;
+        this.transfer =
+                new FutureTask<>(
+                        () -> {
+                            work.run(started);
+                            return "";
+                        });
+        this.errors = new FutureTask<>(() -> tail(started.getErrorStream()));
+        // A pipe would block the carrier of a virtual thread.
+        Thread.ofPlatform().daemon().name("db-copy").start(transfer);
+        Thread.ofPlatform().daemon().name("db-copy-errors").start(errors);
+    }
+
+    private static String tail(InputStream in) throws IOException {
+        byte[] previous = new byte[0];
+        byte[] last = in.readNBytes(TAIL_BYTES);
+        while (last.length == TAIL_BYTES) {
+            previous = last;
+            last = in.readNBytes(TAIL_BYTES);
+        }
+        byte[] both = Arrays.copyOf(previous, previous.length + last.length);
+        System.arraycopy(last, 0, both, previous.length, last.length);
+        return new String(both, StandardCharsets.UTF_8);
+    }
+
+    /**
+     * Returns whether the transfer has ended within a time.
+     *
+     * @throws IOException if it has failed; with the program's errors, if that has failed first
+     */
+    boolean awaitTransfer(Duration limit) throws IOException, InterruptedException {
+        try {
+            transfer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException failed) {
+            if (process.waitFor(Duration.ofSeconds(1))) {
+                requireSuccess();
+            }
+            throw new IOException(failed.getCause().getMessage(), failed);
+        }
+    }
+
+    /** Waits for the exit, and fails with the program's last errors unless it has succeeded. */
+    void requireSuccess() throws IOException, InterruptedException {
+        if (!process.waitFor(Instance.LONG_LIMIT)) {
+            throw new IOException(name + " does not exit");
+        }
+        if (process.exitValue() != 0) {
+            try {
+                throw SystemPrograms.failure(name, process.exitValue(), errors.get());
+            } catch (ExecutionException unreadable) {
+                throw new IOException(name + " has failed", unreadable);
+            }
+        }
+    }
+
+    /** Kills the program, and waits until it can no longer write a file. */
+    @Override
+    public void close() {
+        process.toHandle().destroyForcibly();
+        process.onExit().join();
+    }
+}
