@@ -1,7 +1,7 @@
 // The replicated volumes on the platform page: bricks, pending heals and used space.
 
 import {html, nothing} from './lib/lit-html.js';
-import {number} from './format.js';
+import {duration, number} from './format.js';
 import {tag} from './parts.js';
 import {known, t} from './messages.js';
 
@@ -19,7 +19,8 @@ export function volumes(all) {
     <div class="wide"><table><thead><tr><th scope="col">${t('machine')}</th><th scope="col">${t('volume.brick')}</th>
       <th scope="col">${t('machine.state')}</th><th scope="col" class="n">${t('volume.heals')}</th><th scope="col" class="n">${t('volume.used')}</th></tr></thead>
       <tbody>${volume.bricks.map(row)}</tbody></table></div>
-    ${volume.resync ? resync(volume.resync) : nothing}</section>`);
+    ${volume.resync ? resync(volume.resync) : nothing}
+    ${volume.secondsLeft > 0 ? html`<p>${t('volume.timeLeft', duration(1000 * volume.secondsLeft))}</p>` : nothing}</section>`);
 }
 
 function resync({remainingBytes, sizeBytes, bytesPerSecond}) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A thread that reports the size and the growth of a directory into which data is cloned. */
@@ -30,14 +31,24 @@ public final class CopyProgress implements AutoCloseable {
      */
     public static CopyProgress watch(
             String work, Path directory, long totalBytes, Consumer<String> progress) {
+        return watch(work, directory, () -> totalBytes, progress);
+    }
+
+    /** Like the other method, but asks for the estimate only once the first data has arrived. */
+    public static CopyProgress watch(
+            String work, Path directory, LongSupplier estimate, Consumer<String> progress) {
         progress.accept(work);
+        AtomicLong totalBytes = new AtomicLong(-1);
         long startMs = SystemClock.nowMs();
         AtomicLong shownBytes = new AtomicLong();
         Loop.Task report =
                 () -> {
                     long bytes = sizeBytes(directory);
                     if (bytes > 0 && shownBytes.getAndSet(bytes) != bytes) {
-                        progress.accept(describe(work, bytes, totalBytes, startMs));
+                        if (totalBytes.get() < 0) {
+                            totalBytes.set(estimate.getAsLong());
+                        }
+                        progress.accept(describe(work, bytes, totalBytes.get(), startMs));
                     }
                 };
         Loop loop =

@@ -25,6 +25,12 @@ record Info(Map<String, String> fields) {
 
     private static final int MIN_GROWTH_DIVISOR = 10;
 
+    /** The server's default for the hard limit of a replica's output buffer. */
+    private static final long MIN_REPLICA_BUFFER_BYTES = 256 << 20;
+
+    /** One replica's buffer may take the machine's memory divided by this number. */
+    private static final int REPLICA_BUFFER_DIVISOR = 4;
+
     static Info parse(String text) {
         Map<String, String> fields = new HashMap<>();
         text.lines()
@@ -66,10 +72,15 @@ record Info(Map<String, String> fields) {
     /** Describes the loading or the copying of the data. */
     String progress() {
         if (isLoading()) {
-            return "loading the data: %s of %s"
+            return "loading the data: %s of %s%s"
                     .formatted(
                             Amounts.size(number("loading_loaded_bytes")),
-                            Amounts.size(number("loading_total_bytes")));
+                            Amounts.size(number("loading_total_bytes")),
+                            number("loading_loaded_bytes") == 0
+                                    ? ""
+                                    : ", about %s left"
+                                            .formatted(
+                                                    Amounts.time(number("loading_eta_seconds"))));
         }
         return isRewriting()
                 ? "saving the data"
@@ -96,6 +107,19 @@ record Info(Map<String, String> fields) {
                 && copyBytes < freeBytes
                 && appendedBytes >= Math.max(MIN_APPENDED_BYTES, baseBytes / MIN_GROWTH_DIVISOR)
                 && appendedBytes >= roomBytes - copyBytes;
+    }
+
+    /**
+     * Returns how much a primary may keep for a replica that is loading a full copy. The copy takes
+     * longer with more data, and begins again if the writes of that time exceed the limit. Beyond
+     * the size of the data, a new copy is cheaper than these writes.
+     */
+    long replicaBufferBytes() {
+        return Math.max(
+                MIN_REPLICA_BUFFER_BYTES,
+                Math.min(
+                        number("used_memory_dataset"),
+                        number("total_system_memory") / REPLICA_BUFFER_DIVISOR));
     }
 
     boolean refusesWrites() {

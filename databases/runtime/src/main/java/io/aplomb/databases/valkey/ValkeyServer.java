@@ -391,11 +391,16 @@ public final class ValkeyServer implements DatabaseServer {
     @Override
     public void adjustRetainedLog() throws IOException {
         try (ValkeyConnection connection = instance.connect()) {
-            if (connection
-                    .info()
-                    .needsEarlyRewrite(
-                            instance.data().path().toFile().getUsableSpace(),
-                            DiskSpace.roomBytes(instance.data().path()))) {
+            Info info = connection.info();
+            // The default also has a soft limit, which ends a copy that takes more than a minute.
+            connection.call(
+                    "CONFIG",
+                    "SET",
+                    "client-output-buffer-limit",
+                    "replica %d 0 0".formatted(info.replicaBufferBytes()));
+            if (info.needsEarlyRewrite(
+                    instance.data().path().toFile().getUsableSpace(),
+                    DiskSpace.roomBytes(instance.data().path()))) {
                 connection.call("BGREWRITEAOF");
             }
         }

@@ -1,5 +1,6 @@
 package io.aplomb.api.platform;
 
+import io.aplomb.base.text.Amounts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param directory the mount point; empty if the cluster does not mount the volume
  * @param mountedOn the nodes on which the cluster has mounted it
  * @param resync the running resynchronization of a DRBD volume, if any
+ * @param secondsLeft the estimated time for the pending heals or the resynchronization; 0 if there
+ *     are none, or it is unknown
  */
 public record VolumeStatus(
         String name,
@@ -20,7 +23,8 @@ public record VolumeStatus(
         List<String> mountedOn,
         List<BrickStatus> bricks,
         List<VolumeProblem> problems,
-        @Nullable Resync resync) {
+        @Nullable Resync resync,
+        long secondsLeft) {
     /** Copies the lists. */
     public VolumeStatus {
         mountedOn = List.copyOf(mountedOn);
@@ -38,7 +42,12 @@ public record VolumeStatus(
             List<String> mountedOn,
             List<BrickStatus> bricks,
             List<VolumeProblem> problems) {
-        this(name, engine, state, layout, directory, mountedOn, bricks, problems, null);
+        this(name, engine, state, layout, directory, mountedOn, bricks, problems, null, 0);
+    }
+
+    /** Returns the estimate as the end of a sentence, or an empty text if there is none. */
+    public String timeLeftText() {
+        return secondsLeft == 0 ? "" : ", about %s left".formatted(Amounts.time(secondsLeft));
     }
 
     /**
@@ -47,6 +56,11 @@ public record VolumeStatus(
      * @param sizeBytes the size of the device
      */
     public record Resync(long remainingBytes, long sizeBytes, long bytesPerSecond) {
+        /** Returns the time left at the present rate, or 0 if nothing is being copied. */
+        public long secondsLeft() {
+            return bytesPerSecond == 0 ? 0 : Math.ceilDiv(remainingBytes, bytesPerSecond);
+        }
+
         /** Returns the share of the device that is equal on both nodes. */
         public long percent() {
             return 100 * (sizeBytes - remainingBytes) / Math.max(1, sizeBytes);

@@ -207,7 +207,10 @@ record DataChecks(Facts facts, Problems problems) {
                         ? ""
                         : ", %d %% used".formatted((long) (100 * (1 - freeShare.getAsDouble())));
         return new PartSummary(
-                "volume", name, full ? "full" : volume.state().toString(), volume.layout() + use);
+                "volume",
+                name,
+                full ? "full" : volume.state().toString(),
+                volume.layout() + use + volume.timeLeftText());
     }
 
     /** Returns whether none of the online copies of a set of bricks has space. */

@@ -189,6 +189,7 @@ public final class JournalCodec {
                 .setBackup(it.spec().backup())
                 .setTimeMs(it.spec().timeMs())
                 .addAllDefinition(it.spec().definition())
+                .setKeepsNewer(it.spec().keepsNewer())
                 .setTargetMs(it.targetMs())
                 .setUntilMs(it.untilMs());
     }
@@ -297,7 +298,11 @@ public final class JournalCodec {
     private static PlatformOperation read(JournalProto.Restore it) {
         return new PlatformOperation.Restore(
                 new RestoreSpec(
-                        it.getJob(), it.getBackup(), it.getTimeMs(), it.getDefinitionList()),
+                        it.getJob(),
+                        it.getBackup(),
+                        it.getTimeMs(),
+                        it.getDefinitionList(),
+                        it.getKeepsNewer()),
                 it.getTargetMs(),
                 it.getUntilMs());
     }

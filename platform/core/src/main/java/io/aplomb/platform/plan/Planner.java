@@ -136,6 +136,7 @@ final class Planner {
             address();
             instances.startAndReplace();
         }
+        rebuild.lateFiles();
         deployment.others();
         alerts();
         shared |= isShared() && performAll(operations.siteService(desired.resources()));

@@ -14,13 +14,15 @@ import java.util.Set;
  * @param points the state to restore, by job
  * @param secrets the names of the secrets in the backup
  * @param certificate the text of the administrator's own certificate file; empty if there is none
+ * @param filesLast whether the applications start before the shared files are restored
  */
 public record Rebuild(
         Key key,
         long targetMs,
         Map<String, RestorePoint> points,
         Set<String> secrets,
-        String certificate) {
+        String certificate,
+        boolean filesLast) {
     /** The name of the confirmation that a rebuild needs. */
     public static final String CONFIRMATION = "rebuild";
 
@@ -41,6 +43,21 @@ public record Rebuild(
     public Rebuild {
         points = Map.copyOf(points);
         secrets = Set.copyOf(secrets);
+    }
+
+    /** Describes a rebuild in which all data is in place before an application starts. */
+    public Rebuild(
+            Key key,
+            long targetMs,
+            Map<String, RestorePoint> points,
+            Set<String> secrets,
+            String certificate) {
+        this(key, targetMs, points, secrets, certificate, false);
+    }
+
+    /** Returns a copy with another order of the applications and the shared files. */
+    public Rebuild withFilesLast(boolean last) {
+        return new Rebuild(key, targetMs, points, secrets, certificate, last);
     }
 
     /** Returns the restores that a journal has as done. */

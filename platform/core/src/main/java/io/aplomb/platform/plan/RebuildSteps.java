@@ -3,14 +3,17 @@ package io.aplomb.platform.plan;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.compile.DataOperations;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.DestinationSpec;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.storage.backup.RestorePoint;
+import io.aplomb.storage.backup.RestoreSpec;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,8 +28,8 @@ import java.util.stream.Stream;
  * The part of a plan that gives a new platform the data of a lost one. Without a {@link Rebuild},
  * it adds no step. Not thread-safe.
  *
- * <p>The data is in place before an application starts. Nothing is written to the repository until
- * the applications serve.
+ * <p>The data is in place before an application starts, unless the shared files are to come last.
+ * Nothing is written to the repository until the applications serve.
  */
 record RebuildSteps(Draft draft) {
     /** The options of the lost replica set that describe its machines. */
@@ -191,9 +194,41 @@ record RebuildSteps(Draft draft) {
                         });
     }
 
-    /** Adds the restore of the shared files, unless it is done. */
+    /** Adds the restore of the shared files before the applications start, unless it is done. */
     void files() {
-        point(DataOperations.FILES_JOB).ifPresent(point -> restore(point, List.of()));
+        if (!filesComeLast()) {
+            restoreFiles();
+        }
+    }
+
+    /** Adds that restore once the applications serve, if the administrator has accepted that. */
+    void lateFiles() {
+        if (filesComeLast() && platform().files().filter(SharedFiles::isVolume).isPresent()) {
+            restoreFiles();
+        }
+    }
+
+    /** A linked site would copy the incomplete directory to the other site. */
+    private boolean filesComeLast() {
+        return draft.rebuild.filter(Rebuild::filesLast).isPresent() && !draft.observed.isLinked();
+    }
+
+    /** An interrupted rebuild may have run the applications or their release commands. */
+    private void restoreFiles() {
+        boolean inUse =
+                filesComeLast()
+                        || !Instance.all(draft.observed.cib()).isEmpty()
+                        || draft.observed.journal().entries().values().stream()
+                                .anyMatch(
+                                        entry ->
+                                                entry.operation()
+                                                        instanceof PlatformOperation.RunRelease);
+        point(DataOperations.FILES_JOB)
+                .ifPresent(
+                        point -> {
+                            RestoreSpec spec = point.spec(List.of());
+                            restore(point, inUse ? spec.keepingNewer() : spec);
+                        });
     }
 
     private Optional<RestorePoint> point(String job) {
@@ -201,11 +236,13 @@ record RebuildSteps(Draft draft) {
     }
 
     private void restore(RestorePoint point, List<String> definition) {
+        restore(point, point.spec(definition));
+    }
+
+    private void restore(RestorePoint point, RestoreSpec spec) {
         draft.perform(
                 new PlatformOperation.Restore(
-                        point.spec(definition),
-                        draft.rebuild.orElseThrow().targetMs(),
-                        point.untilMs()));
+                        spec, draft.rebuild.orElseThrow().targetMs(), point.untilMs()));
     }
 
     /**

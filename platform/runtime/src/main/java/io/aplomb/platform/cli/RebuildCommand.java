@@ -38,7 +38,7 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                             PlatformCommands.compile(source, site),
                             PlatformCommands.options(command),
                             out::println)
-                    .rebuild(backup.rebuild(site));
+                    .rebuild(backup.rebuild(site).withFilesLast(command.has("--files-last")));
         }
         out.printf(
                 "Rebuilt %s in %s.%n",

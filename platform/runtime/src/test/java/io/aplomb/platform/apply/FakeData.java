@@ -515,9 +515,11 @@ final class FakeData {
         @Override
         public void restore(RestoreSpec spec) throws CommandFailure, IOException {
             require(!destinations.isEmpty(), "there is no job");
-            assertThat(cluster.configuration())
-                    .as("no application may see missing data")
-                    .doesNotContain("web-");
+            if (!spec.keepsNewer()) {
+                assertThat(cluster.configuration())
+                        .as("no application may see missing data, or lose what it has written")
+                        .doesNotContain("web-");
+            }
             if (spec.job().equals("state")) {
                 cluster.change("restore state", () -> cluster.secrets.addAll(backedUpSecrets));
             } else if (spec.job().equals("files")) {

@@ -140,6 +140,32 @@ class RebuildTest {
     }
 
     @Test
+    void filesLast_startsTheSiteFirst_andARepetitionWithoutItKeepsWhatTheSiteHasWritten()
+            throws Exception {
+        applier(FILE).rebuild(backups(0, "").withFilesLast(true));
+
+        assertThat(cluster.log)
+                .containsSubsequence(
+                        "restore database",
+                        "configure haproxy.cfg on n2",
+                        "restore files",
+                        "backup take over 3");
+        int restore = cluster.log.indexOf("restore files");
+        assertConverged(FILE);
+
+        cleanMachines();
+        cluster.killedAfter = restore;
+        assertThatThrownBy(() -> applier(FILE).rebuild(backups(0, "").withFilesLast(true)))
+                .isInstanceOf(FakeCluster.Killed.class);
+        cluster.killedAfter = -1;
+        // The fake refuses a restore that would overwrite the files of a running application.
+        rebuild(FILE);
+
+        assertThat(cluster.log).contains("restore files");
+        assertConverged(FILE);
+    }
+
+    @Test
     void rebuild_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
         rebuild(FILE);
         String expected = cluster.configuration();

@@ -54,7 +54,8 @@ public final class DrbdDiagnosis {
                 directory.isEmpty() ? List.of() : promotedOn,
                 copies,
                 problems(volume),
-                resync(volume).orElse(null));
+                resync(volume).orElse(null),
+                resync(volume).map(Resync::secondsLeft).orElse(0L));
     }
 
     /** Returns the errors and warnings about a resource's files as problems. */

@@ -11,6 +11,7 @@ import java.util.Set;
  * @param splitFiles the first few files that are in split brain
  * @param stalledFiles the first few pending files, if healing makes no progress
  * @param protections those that are in force
+ * @param healSecondsLeft the estimated time for the pending heals; 0 if it is unknown
  */
 public record BrickReport(
         String brick,
@@ -21,7 +22,8 @@ public record BrickReport(
         List<String> splitFiles,
         List<String> stalledFiles,
         Set<Protection> protections,
-        DiskFault diskFault) {
+        DiskFault diskFault,
+        long healSecondsLeft) {
     /** The use from which a brick counts as nearly full. Gluster refuses writes at 99 %. */
     static final int FULL_PERCENT = 95;
 
@@ -40,7 +42,7 @@ public record BrickReport(
     /** Returns the report of a brick whose files cannot be examined. */
     public static BrickReport of(Brick brick, BrickState state) {
         return new BrickReport(
-                brick.name(), state, 0, 0, 0, List.of(), List.of(), Set.of(), DiskFault.UNKNOWN);
+                brick.name(), state, 0, 0, 0, List.of(), List.of(), Set.of(), DiskFault.UNKNOWN, 0);
     }
 
     /** Returns a copy with another state. */
@@ -54,7 +56,8 @@ public record BrickReport(
                 splitFiles,
                 stalledFiles,
                 protections,
-                diskFault);
+                diskFault,
+                healSecondsLeft);
     }
 
     /** Returns a copy with other protections. */
@@ -68,7 +71,8 @@ public record BrickReport(
                 splitFiles,
                 stalledFiles,
                 changed,
-                diskFault);
+                diskFault,
+                healSecondsLeft);
     }
 
     /** Returns a copy with another verdict on the disk. */
@@ -82,7 +86,8 @@ public record BrickReport(
                 splitFiles,
                 stalledFiles,
                 protections,
-                changed);
+                changed,
+                healSecondsLeft);
     }
 
     /** Returns a copy with the files that block healing. There are none if nothing is pending. */
@@ -98,7 +103,23 @@ public record BrickReport(
                         split,
                         stalled,
                         protections,
-                        diskFault);
+                        diskFault,
+                        healSecondsLeft);
+    }
+
+    /** Returns a copy with another estimate. There is none if nothing is pending. */
+    public BrickReport withHealSecondsLeft(long seconds) {
+        return new BrickReport(
+                brick,
+                state,
+                pending,
+                sizeBytes,
+                freeBytes,
+                splitFiles,
+                stalledFiles,
+                protections,
+                diskFault,
+                pending == 0 ? 0 : seconds);
     }
 
     /** Returns whether the brick serves. */

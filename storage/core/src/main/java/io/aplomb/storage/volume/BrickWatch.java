@@ -42,6 +42,7 @@ public final class BrickWatch {
     static final long FULL_MARGIN_PERCENT = 3;
 
     private final Map<String, Long> smallestDifferences = new HashMap<>();
+    private HealProgress heals = new HealProgress();
     private long connectedMs;
     private long restartAtMs;
     private long restartDelayMs = RESTART_DELAY_MS;
@@ -134,6 +135,17 @@ public final class BrickWatch {
             smallestDifferences.merge(each.getKey(), difference, Math::min);
         }
         return smaller;
+    }
+
+    /**
+     * Records the brick's own pending heals, and returns their time left, or 0 if it is unknown.
+     */
+    public long takeSecondsLeft(long count, long nowMs) {
+        if (count == 0) {
+            heals = new HealProgress();
+        }
+        heals.observe(count, nowMs);
+        return heals.secondsLeft(nowMs);
     }
 
     /** Records progress that the number of pending heals does not show. */

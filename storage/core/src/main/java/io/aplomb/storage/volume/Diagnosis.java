@@ -56,7 +56,18 @@ public final class Diagnosis {
                 directory,
                 mountedOn,
                 it.definition.bricks().stream().map(it::status).toList(),
-                it.problems);
+                it.problems,
+                null,
+                state == VolumeState.HEALING ? it.healSecondsLeft() : 0);
+    }
+
+    private long healSecondsLeft() {
+        return files(BrickReport::stalledFiles).isEmpty()
+                ? definition.bricks().stream()
+                        .mapToLong(each -> volume.report(each).healSecondsLeft())
+                        .max()
+                        .orElse(0)
+                : 0;
     }
 
     /**

@@ -34,14 +34,22 @@ public final class HealProgress {
         return advances;
     }
 
+    /**
+     * Returns the time left in this round at its average rate, or 0 until the number has fallen.
+     */
+    public long secondsLeft(long nowMs) {
+        return pending == most
+                ? 0
+                : Math.ceilDiv(pending * (nowMs - mostAtMs), 1000 * (most - pending));
+    }
+
     /** Returns the pending number, and once it has fallen, the total and the time left. */
     public String describe(long nowMs) {
         String text = "pending heals: " + pending;
         if (pending == most) {
             return text;
         }
-        long leftSeconds = Math.ceilDiv(pending * (nowMs - mostAtMs), 1000 * (most - pending));
         return "%s of %d in this round, about %s left"
-                .formatted(text, most, Amounts.time(leftSeconds));
+                .formatted(text, most, Amounts.time(secondsLeft(nowMs)));
     }
 }

@@ -81,6 +81,7 @@ public final class VolumeCodec {
                 .setBrick(it.brick())
                 .setState(STATES.write(it.state()))
                 .setPending(it.pending())
+                .setHealSecondsLeft(it.healSecondsLeft())
                 .setDiskFault(DISK_FAULTS.write(it.diskFault()))
                 .setSizeBytes(it.sizeBytes())
                 .setFreeBytes(it.freeBytes())
@@ -119,6 +120,7 @@ public final class VolumeCodec {
                         .filter(PROTECTIONS::knows)
                         .map(PROTECTIONS::read)
                         .collect(Collectors.toSet()),
-                DISK_FAULTS.read(it.getDiskFault()));
+                DISK_FAULTS.read(it.getDiskFault()),
+                it.getHealSecondsLeft());
     }
 }

@@ -65,7 +65,8 @@ final class VolumeCodecTest {
                             List.of("/split"),
                             List.of("/stalled"),
                             Set.of(Protection.values()),
-                            DiskFault.UNKNOWN));
+                            DiskFault.UNKNOWN,
+                            0));
         }
         Definition definition =
                 new Definition("id", true, 3, bricks, Map.of("one", "on", "two", "off"));

@@ -57,7 +57,35 @@ class VolumeDecisionsTest {
                                 List.of(split),
                                 List.of(),
                                 PROTECTED,
-                                DiskFault.UNKNOWN)));
+                                DiskFault.UNKNOWN,
+                                0)));
+    }
+
+    @Test
+    void tuning_addsOnlyWhatTheAdministratorHasNotSet() {
+        Volume own = volume(Map.of("cluster.shd-max-threads", "2"), A, B, ARBITER);
+
+        assertThat(Tuning.missingOptions(own.definition()))
+                .containsKey("performance.enable-least-priority")
+                .doesNotContainKey("cluster.shd-max-threads");
+        assertThat(Tuning.missingOptions(volume(Map.of(), A).definition()))
+                .doesNotContainKey("cluster.shd-max-threads");
+    }
+
+    @Test
+    void timeLeftOfTheHeals_isInTheStatus_onlyWhileTheyCanRun() {
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.takeSecondsLeft(9_000, 0)).isZero();
+        long seconds = watch.takeSecondsLeft(8_000, 30_000);
+        Volume pending = with(HEALTHY, A, ONLINE, 8_000);
+        Volume healing =
+                pending.withReports(List.of(pending.report(A).withHealSecondsLeft(seconds)));
+
+        assertThat(status(VolumeCodec.decode(VolumeCodec.encode(healing))).timeLeftText())
+                .isEqualTo(", about 4 min left");
+        assertThat(status(with(healing, B, BrickState.STOPPED, 0)).timeLeftText()).isEmpty();
+        assertThat(watch.takeSecondsLeft(0, 270_000)).isZero();
+        assertThat(watch.takeSecondsLeft(10, 900_000)).as("a later heal").isZero();
     }
 
     private static VolumeStatus status(Volume volume) {
@@ -360,7 +388,8 @@ class VolumeDecisionsTest {
                                 List.of(),
                                 List.of(),
                                 PROTECTED,
-                                DiskFault.UNKNOWN)));
+                                DiskFault.UNKNOWN,
+                                0)));
     }
 
     @Test

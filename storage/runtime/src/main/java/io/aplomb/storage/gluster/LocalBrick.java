@@ -95,7 +95,8 @@ public record LocalBrick(String volume, Brick brick) {
                 List.of(),
                 List.of(),
                 protections(),
-                DiskFault.UNKNOWN);
+                DiskFault.UNKNOWN,
+                0);
     }
 
     /**
@@ -202,10 +203,10 @@ public record LocalBrick(String volume, Brick brick) {
     }
 
     /**
-     * Returns whether one of the pending files has changes that another brick has missed. Source:
+     * Returns the number of pending files with changes that another brick has missed. Source:
      * Gluster's manual, "Troubleshooting Self-heal".
      */
-    public boolean hasChangesFor(Brick other) throws IOException, InterruptedException {
+    public long countChangesFor(Brick other) throws IOException, InterruptedException {
         String attribute = "trusted.afr." + Glusterd.brickId(volume, other);
         try (Stream<Path> index = Files.list(root().resolve(INDEX))) {
             Iterator<List<String>> batches =
@@ -218,16 +219,18 @@ public record LocalBrick(String volume, Brick brick) {
                                                             root(), each, each.substring(2), each))
                             .gather(Gatherers.windowFixed(BATCH))
                             .iterator();
+            long count = 0;
             while (batches.hasNext()) {
                 List<String> arguments = new ArrayList<>(List.of("-e", "hex", "-n", attribute));
                 arguments.addAll(batches.next());
-                if (MISSED.matcher(Program.GETFATTR.attempt(arguments).output()).find()) {
-                    return true;
-                }
+                count +=
+                        MISSED.matcher(Program.GETFATTR.attempt(arguments).output())
+                                .results()
+                                .count();
             }
-            return false;
+            return count;
         } catch (NoSuchFileException _) {
-            return false;
+            return 0;
         }
     }
 

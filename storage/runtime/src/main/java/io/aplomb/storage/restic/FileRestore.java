@@ -5,10 +5,12 @@ import io.aplomb.linux.FileNodes;
 import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -19,23 +21,12 @@ import java.util.stream.Stream;
  * can reach them. Not thread-safe.
  *
  * @param work a private, empty directory
+ * @param keepsNewer whether a file of the target stays if it was modified later than the restored
+ *     one
  */
-public record FileRestore(Supplement supplement, Path work) {
-    /**
-     * Copies the entries of $1 to $2 with the program $3. rsync sets the owner and mode of a file
-     * by its temporary name, so that must be where no other account can replace it. Naming the
-     * entries leaves the attributes of the directory itself as they are.
-     */
-    private static final String COPY =
-            """
-            set -e; temporary=$2/.aplomb-restore
-            rm -rf --one-file-system -- "$temporary"; mkdir -m 700 -- "$temporary"; exec 6<"$temporary/."
-            trap 'rm -rf --one-file-system -- "$temporary"' EXIT
-            case $(stat -L -c %u:%a /proc/self/fd/6) in "$(id -u)":*700) ;; *) echo "the directory $temporary is not private" >&2; exit 1; esac
-            find "$1" -mindepth 1 -maxdepth 1 -fprintf "$1.names" './%P\\0'
-            "$3" -arHAX $4 --ignore-times --numeric-ids --no-relative --temp-dir=/proc/self/fd/6 --from0 --files-from="$1.names" --info=progress2 --no-human-readable --outbuf=N "$1/" "$2/" >"$1.progress"
-            sync -f "$2"
-            """;
+public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) {
+    /** The resource that copies the files to their target. It explains its method. */
+    private static final String SCRIPT = "place-files.sh";
 
     /** The number of bytes in a report of rsync, which begins with a carriage return. */
     private static final Pattern PLACED = Pattern.compile("\\r *(\\d{1,18}) ");
@@ -46,6 +37,11 @@ public record FileRestore(Supplement supplement, Path work) {
     public interface Producer {
         /** Fills an empty private directory, and returns a description of the files. */
         String writeTo(Path directory) throws IOException, InterruptedException;
+    }
+
+    /** Prepares a restore that replaces the files of its target. */
+    public FileRestore(Supplement supplement, Path work) {
+        this(supplement, work, false);
     }
 
     /** Returns whether a path is an empty directory or does not exist. */
@@ -61,6 +57,20 @@ public record FileRestore(Supplement supplement, Path work) {
 
     /** Returns the amount that {@link #merge} has copied to its target so far. Thread-safe. */
     public long placedBytes() {
+        return stagedBytes() + copiedBytes();
+    }
+
+    private long stagedBytes() {
+        try (Stream<String> batches = Files.lines(work.resolve("data.staged"))) {
+            return batches.filter(line -> line.matches("\\d{1,18}"))
+                    .mapToLong(Long::parseLong)
+                    .sum();
+        } catch (IOException | UncheckedIOException _) {
+            return 0;
+        }
+    }
+
+    private long copiedBytes() {
         Path reports = work.resolve("data.progress");
         try (InputStream in = Files.newInputStream(reports)) {
             in.skipNBytes(Math.max(0, Files.size(reports) - TAIL_BYTES));
@@ -149,17 +159,31 @@ public record FileRestore(Supplement supplement, Path work) {
         boolean exposed = target.isExposed() || new GuardedDirectory(copy).isExposed();
         Path live = exposed ? Files.createDirectory(work.resolve("mount")) : target.path();
         List<String> prefix = exposed ? target.mountedAt(live) : List.of();
-        SystemPrograms.run(
-                prefix,
-                "sh",
-                "-c",
-                COPY,
-                "sh",
-                copy.toString(),
-                live.toString(),
-                rsync,
-                supplement.holesBytes() > 0 ? "--sparse" : "");
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "bash",
+                                "-c",
+                                script(),
+                                "bash",
+                                copy.toString(),
+                                live.toString(),
+                                rsync));
+        if (supplement.holesBytes() > 0) {
+            command.add("--sparse");
+        }
+        if (keepsNewer) {
+            command.add("--update");
+        }
+        SystemPrograms.run(prefix, command.toArray(String[]::new));
         supplement.applyTop(prefix, live, work);
         return result;
+    }
+
+    private static String script() throws IOException {
+        try (InputStream in =
+                Objects.requireNonNull(FileRestore.class.getResourceAsStream(SCRIPT))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }

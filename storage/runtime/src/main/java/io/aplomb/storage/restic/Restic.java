@@ -68,7 +68,7 @@ public final class Restic implements AutoCloseable {
     /** The exit status with which restic has written a snapshot that lacks some files. */
     private static final int INCOMPLETE = 3;
 
-    /** The minor version since which restic can extract sparse files. */
+    /** The minor version since which restic can extract sparse files, and omit its scan. */
     private static final int SPARSE_VERSION = 15;
 
     /** The parts of errors that show that a command which writes could not load something. */
@@ -265,11 +265,20 @@ public final class Restic implements AutoCloseable {
      * Stores the contents of a directory, without the file systems that are mounted below it. Fails
      * if a file cannot be read, unless it has vanished.
      *
-     * @param reread whether to read even the files that are unchanged since the last snapshot
+     * @param parent the snapshot whose unchanged files are not read again; empty to read all
      */
-    public Stored storeDirectory(Tree tree, boolean reread, Map<String, String> tags)
+    public Stored storeDirectory(Tree tree, Optional<String> parent, Map<String, String> tags)
             throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("--one-file-system", "--force=" + reread));
+        // By itself, restic would consider only the snapshots that this machine has made.
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "--one-file-system",
+                                parent.map(id -> "--parent=" + id).orElse("--force")));
+        if (parent.isPresent() && minorVersion() >= SPARSE_VERSION) {
+            // The scan only estimates the size, which the parent has too.
+            arguments.add("--no-scan");
+        }
         tree.excluded().forEach(each -> arguments.add("--exclude=" + each));
         arguments.add(".");
         List<String> command = backup(tags, arguments);
@@ -593,7 +602,13 @@ public final class Restic implements AutoCloseable {
     }
 
     List<String> command(String... arguments) {
+        return command(List.of(), arguments);
+    }
+
+    /** Returns a command line in which another program starts restic. */
+    List<String> command(List<String> wrapper, String... arguments) {
         List<String> command = new ArrayList<>(guard);
+        command.addAll(wrapper);
         command.add(program);
         command.addAll(options);
         command.addAll(List.of(arguments));

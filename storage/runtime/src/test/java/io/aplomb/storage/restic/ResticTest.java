@@ -16,8 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,8 +108,9 @@ class ResticTest {
         return GuardedDirectory.of(directory.resolve(name));
     }
 
-    private String store(boolean reread) throws Exception {
-        return restic.storeDirectory(restic.tree(guarded("source"), List.of()), reread, Map.of())
+    private String store() throws Exception {
+        return restic.storeDirectory(
+                        restic.tree(guarded("source"), List.of()), Optional.empty(), Map.of())
                 .snapshot();
     }
 
@@ -129,7 +132,7 @@ class ResticTest {
                 restic.tree(
                         guarded("source"), List.of("socket.sk*", directory + "/source/cache/*"));
         Supplement supplement = Json.read(Json.write(Restic.scan(tree, work())), Supplement.class);
-        String snapshot = restic.storeDirectory(tree, false, Map.of()).snapshot();
+        String snapshot = restic.storeDirectory(tree, Optional.empty(), Map.of()).snapshot();
         FileRestore.Producer producer =
                 target -> {
                     restic.extract(snapshot, supplement, target);
@@ -150,12 +153,91 @@ class ResticTest {
     }
 
     @Test
+    void restore_besideAnApplication_addsWhatIsMissing_andKeepsNewerFilesOnlyIfAsked()
+            throws Exception {
+        sh(
+                """
+           cd source; mkdir -p app/uploads/2026 app/-odd; cd app
+           for i in $(seq 200); do echo $i >uploads/$i; echo $i >uploads/2026/$i; done
+           echo saved | tee settings truncated '#note' ./-odd/-n; chown -R 1234 .; touch -d 2020-01-01 settings truncated
+           """);
+        String snapshot = store();
+        FileRestore.Producer producer =
+                target -> {
+                    restic.extract(snapshot, Supplement.NONE, target);
+                    return "";
+                };
+        sh(
+                """
+           mkdir -p live/app/uploads; cd live/app; echo new | tee settings uploads/own
+           touch -d 2020-01-01 truncated; chown -R 1234 .
+           """);
+
+        new FileRestore(Supplement.NONE, work(), true).merge(guarded("live"), producer);
+
+        assertThat(sh("diff -rq source live || true").lines())
+                .containsExactly(
+                        "Files source/app/settings and live/app/settings differ",
+                        "Only in live/app/uploads: own");
+        assertThat(sh("find live -mindepth 1 ! -uid 1234")).isEmpty();
+
+        new FileRestore(Supplement.NONE, work()).merge(guarded("live"), producer);
+
+        assertThat(sh("diff -rq source live || true")).isEqualTo("Only in live/app/uploads: own\n");
+    }
+
+    @Test
+    void filesOfManySnapshots_areReadThroughOneMount_andDamageIsStillRecognized() throws Exception {
+        RequiredTool.path("fusermount");
+        sh("chown 1234 vault; mkdir fetched");
+        restic.close();
+        restic = open();
+        Path log = directory.resolve("source/log");
+        for (int i = 0; i < 4; i++) {
+            sh("head -c 100k /dev/urandom | tee source/log >version-" + i);
+            restic.storeFiles(List.of(log), Map.of());
+        }
+        List<SnapshotFiles.Wanted> wanted = new ArrayList<>();
+        for (Snapshot each : restic.snapshots()) {
+            wanted.add(
+                    new SnapshotFiles.Wanted(
+                            each.id(),
+                            log.toString(),
+                            directory.resolve("fetched/" + wanted.size())));
+        }
+
+        assertThat(new SnapshotFiles(restic, work()).copyFromMount(wanted)).isTrue();
+
+        sh("for i in 0 1 2 3; do cmp version-$i fetched/$i; done; rm fetched/*");
+        sh(
+                "dd if=/dev/zero of=$(ls -S vault/data/*/* | head -n 1) bs=1 seek=5000 count=16 conv=notrunc");
+        assertThatThrownBy(() -> new SnapshotFiles(restic, work()).extract(wanted))
+                .isInstanceOf(DamageException.class);
+    }
+
+    @Test
+    void backup_withAParent_hasTheChangedFiles() throws Exception {
+        sh("echo one | tee source/kept source/changed");
+        String parent = store();
+        sh("echo two >source/changed; mkdir copy");
+
+        Restic.Stored stored =
+                restic.storeDirectory(
+                        restic.tree(guarded("source"), List.of()), Optional.of(parent), Map.of());
+
+        restic.extract(stored.snapshot(), Supplement.NONE, directory.resolve("copy"));
+        assertThat(sh("cat copy/kept copy/changed")).isEqualTo("one\ntwo\n");
+        assertThat(restic.query("", "cat", "snapshot", stored.snapshot()))
+                .contains("\"parent\": \"" + parent);
+    }
+
+    @Test
     void restore_ofOnePath_leavesTheOthersAlone() throws Exception {
         sh(
                 "cd source; mkdir -p 'app/[a], b'; echo old | tee 'app/[a], b/file' app/other; chown -R 1234 app; chmod 700 app");
         GuardedDirectory source = guarded("source");
         Supplement supplement = Restic.scan(restic.tree(source, List.of()), work());
-        String snapshot = store(false);
+        String snapshot = store();
         String saved = sh(DESCRIBE, "source/app/[a], b");
         sh("cd source/app; rm -r '[a], b'; echo new >other; ln -s ../../vault link");
 
@@ -196,7 +278,7 @@ class ResticTest {
                 .hasMessageContaining("Too many levels of symbolic links");
 
         sh("mv home/files home/old; ln -s $PWD/secret home/files");
-        assertThatThrownBy(() -> restic.storeDirectory(tree, false, Map.of()))
+        assertThatThrownBy(() -> restic.storeDirectory(tree, Optional.empty(), Map.of()))
                 .hasMessageContaining("was replaced by a symbolic link");
         assertThatThrownBy(() -> SystemPrograms.run(mounted, "true"))
                 .hasMessageContaining("was replaced by a symbolic link");
@@ -215,7 +297,7 @@ class ResticTest {
         sh("echo x >source/file; chown 1234 vault");
         restic.close();
         restic = open();
-        restic.extract(store(false), Supplement.NONE, work());
+        restic.extract(store(), Supplement.NONE, work());
 
         sh("mv vault/snapshots outside; touch outside/x; ln -s $PWD/outside vault/snapshots");
         assertThatThrownBy(() -> restic.setAside("snapshots/x"))
@@ -226,7 +308,7 @@ class ResticTest {
     void repair_ofADamagedPack_keepsItsIntactData_andLetsABackupStoreTheRestAgain()
             throws Exception {
         sh("head -c 400k /dev/urandom >source/large; echo one >source/note");
-        String first = store(false);
+        String first = store();
         sh(
                 "dd if=/dev/zero of=$(ls -S vault/data/*/* | head -n 1) bs=1 seek=5000 count=16 conv=notrunc; echo two >source/note");
         assertThatThrownBy(() -> restic.extract(first, Supplement.NONE, work()))
@@ -239,7 +321,7 @@ class ResticTest {
         List<Snapshot> old = restic.snapshots();
         assertThat(repair.isComplete(old)).isFalse();
 
-        store(true);
+        store();
         assertThat(repair.isComplete(old)).isTrue();
         restic.extract(first, Supplement.NONE, Files.createDirectory(directory.resolve("copy")));
         assertThat(sh("cmp source/large copy/large; cat copy/note")).isEqualTo("one\n");
@@ -248,7 +330,7 @@ class ResticTest {
     @Test
     void readAll_ofOddAndSparseFiles_succeeds_andFindsDamageInTheLastOne() throws Exception {
         sh("touch source/socket; " + ALL_KINDS + "head -c 400k /dev/urandom >zz");
-        String snapshot = store(false);
+        String snapshot = store();
         restic.readAll(snapshot);
 
         sh(
@@ -259,10 +341,10 @@ class ResticTest {
     @Test
     void repair_ofADamagedIndexAndSnapshot_leavesAConsistentRepository() throws Exception {
         sh("echo one >source/note");
-        store(false);
+        store();
         sh(
                 "for file in vault/index/* vault/snapshots/*; do dd if=/dev/zero of=$file bs=1 seek=50 count=16 conv=notrunc; done; rm -r cache");
-        assertThatThrownBy(() -> store(true)).isInstanceOf(DamageException.class);
+        assertThatThrownBy(() -> store()).isInstanceOf(DamageException.class);
 
         RepositoryRepair repair = new RepositoryRepair(restic);
         RepositoryRepair.Damage first = repair.check();

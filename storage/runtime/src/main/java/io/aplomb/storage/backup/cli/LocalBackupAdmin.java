@@ -312,7 +312,13 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
     public void restore(RestoreSpec spec) throws CommandFailure, IOException, InterruptedException {
         Job job = call.job(spec.job());
         Request request =
-                new Request(Run.Kind.RESTORE, job.name(), spec.backup(), spec.timeMs(), "");
+                new Request(
+                        Run.Kind.RESTORE,
+                        job.name(),
+                        spec.backup(),
+                        spec.timeMs(),
+                        "",
+                        spec.keepsNewer());
         Source source = job.settings().source();
         switch (source) {
             case Source.Cluster _ ->

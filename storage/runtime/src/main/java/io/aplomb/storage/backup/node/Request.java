@@ -12,8 +12,21 @@ import java.util.OptionalLong;
  *     since which a verified backup makes another unnecessary
  * @param directory the new directory to restore into; empty to restore over the source. A database
  *     is then restored beside its data directory.
+ * @param keepsNewer whether a restore over the source leaves the files that are newer than their
+ *     copies
  */
-public record Request(Run.Kind kind, String subject, String backup, long timeMs, String directory) {
+public record Request(
+        Run.Kind kind,
+        String subject,
+        String backup,
+        long timeMs,
+        String directory,
+        boolean keepsNewer) {
+    /** Creates a request that keeps no newer files. */
+    public Request(Run.Kind kind, String subject, String backup, long timeMs, String directory) {
+        this(kind, subject, backup, timeMs, directory, false);
+    }
+
     /** Returns a request without further arguments. */
     public static Request of(Run.Kind kind, String subject) {
         return new Request(kind, subject, "", 0, "");

@@ -250,10 +250,12 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
             supplement = Restic.scan(tree, work.path());
         }
         // restic skips the files that the last snapshot has, although that may be damaged.
-        boolean reread =
-                job.attempts().failures() > 0
-                        || (!job.backups().isEmpty() && !job.backups().getLast().isVerified());
-        Restic.Stored stored = context.restic().storeDirectory(tree, reread, tags);
+        Optional<String> parent =
+                job.backups().reversed().stream()
+                        .findFirst()
+                        .filter(last -> last.isVerified() && job.attempts().failures() == 0)
+                        .map(Backup::snapshot);
+        Restic.Stored stored = context.restic().storeDirectory(tree, parent, tags);
         if (stored.files() + supplement.specialFiles() == 0) {
             throw new IOException(tree.path() + " has no files; is its disk mounted?");
         }

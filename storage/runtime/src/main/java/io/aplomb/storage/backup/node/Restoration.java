@@ -16,10 +16,10 @@ import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.FileRestore;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.ScratchDirectory;
+import io.aplomb.storage.restic.SnapshotFiles;
 import io.aplomb.storage.restic.SpaceGuard;
 import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -28,11 +28,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -120,7 +122,8 @@ record Restoration(RunContext context) {
                                 ? restoreDatabase(recovery, into.get().path(), true)
                                 : stageDatabase(recovery);
                     }
-                    case Source.SharedVolume _, Source.Directory _ -> restoreFiles(backup, into);
+                    case Source.SharedVolume _, Source.Directory _ ->
+                            restoreFiles(backup, into, request.keepsNewer());
                 };
         return "backup %s is restored: %s".formatted(backup.snapshot(), result);
     }
@@ -220,7 +223,7 @@ record Restoration(RunContext context) {
                 : Json.read(context.restic().readText(snapshot), Supplement.class);
     }
 
-    private String restoreFiles(Backup backup, Optional<GuardedDirectory> into)
+    private String restoreFiles(Backup backup, Optional<GuardedDirectory> into, boolean keepsNewer)
             throws IOException, InterruptedException {
         GuardedDirectory target =
                 into.isPresent()
@@ -228,7 +231,7 @@ record Restoration(RunContext context) {
                         : context.local().directory(context.job().settings().source());
         Supplement supplement = supplement(backup);
         try (ScratchDirectory work = context.scratch()) {
-            FileRestore restore = new FileRestore(supplement, work.path());
+            FileRestore restore = new FileRestore(supplement, work.path(), keepsNewer);
             FileRestore.Producer producer =
                     directory -> {
                         String extracted = extract(backup, supplement, directory);
@@ -412,21 +415,15 @@ record Restoration(RunContext context) {
      */
     private List<Path> fetch(LogChain chain, ScratchDirectory scratch, SystemAccount account)
             throws IOException, InterruptedException {
-        Path work = scratch.path();
-        LinkedHashSet<Path> files = new LinkedHashSet<>();
+        Path fetched = privateDirectory(scratch, "fetched");
+        SequencedMap<Path, SnapshotFiles.Wanted> files = new LinkedHashMap<>();
         int count = 0;
         for (Snapshot snapshot : chain.snapshots()) {
-            context.task()
-                    .step(
-                            "reading the log: %d of %d snapshots"
-                                    .formatted(count++, chain.snapshots().size()));
-            ScratchDirectory.requireSpace(work, 0);
-            Path extracted = privateDirectory(scratch, "snapshots-" + count).resolve("files");
-            context.restic()
-                    .extract(snapshot.id(), Supplement.NONE, Files.createDirectory(extracted));
             Path directory =
                     Files.createDirectories(
-                            work.resolve("log-" + snapshot.origin().replaceAll("[^\\w-]", "_")));
+                            scratch.path()
+                                    .resolve(
+                                            "log-" + snapshot.origin().replaceAll("[^\\w-]", "_")));
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
             for (String path :
                     snapshot.paths().stream()
@@ -434,49 +431,47 @@ record Restoration(RunContext context) {
                                     Comparator.comparingInt(String::length)
                                             .thenComparing(Comparator.naturalOrder()))
                             .toList()) {
-                Path source = Path.of(extracted + path).normalize();
-                if (!source.startsWith(extracted)
-                        || !Files.isRegularFile(source, LinkOption.NOFOLLOW_LINKS)) {
-                    throw new IOException(
-                            "the snapshot %s lacks %s".formatted(snapshot.id(), path));
-                }
-                Files.setAttribute(source, "unix:mode", 0600);
-                Files.setAttribute(source, "unix:uid", account.uid());
-                files.addLast(
-                        Files.move(
-                                source,
-                                directory.resolve(source.getFileName()),
-                                StandardCopyOption.REPLACE_EXISTING));
+                files.putLast(
+                        directory.resolve(String.valueOf(Path.of(path).getFileName())),
+                        new SnapshotFiles.Wanted(
+                                snapshot.id(), path, fetched.resolve(Integer.toString(count++))));
             }
         }
-        return List.copyOf(files);
+        List<SnapshotFiles.Wanted> wanted = List.copyOf(files.values());
+        long startMs = SystemClock.nowMs();
+        context.task().step("reading the log", () -> fetchProgress(wanted, startMs));
+        ScratchDirectory.requireSpace(fetched, 0);
+        SnapshotFiles reader =
+                new SnapshotFiles(context.restic(), privateDirectory(scratch, "snapshots"));
+        SpaceGuard.run(
+                fetched,
+                () -> {
+                    reader.extract(wanted);
+                    return "";
+                });
+        for (Map.Entry<Path, SnapshotFiles.Wanted> each : files.entrySet()) {
+            Path file = each.getValue().target();
+            Files.setAttribute(file, "unix:mode", 0600);
+            Files.setAttribute(file, "unix:uid", account.uid());
+            Files.move(file, each.getKey());
+        }
+        return List.copyOf(files.keySet());
+    }
+
+    private static String fetchProgress(List<SnapshotFiles.Wanted> files, long startMs) {
+        long done = files.stream().filter(file -> Files.exists(file.target())).count();
+        String text = "%d of %d files".formatted(done, files.size());
+        if (done == 0 || done == files.size()) {
+            return text;
+        }
+        long leftMs = (SystemClock.nowMs() - startMs) * (files.size() - done) / done;
+        return "%s, about %s left".formatted(text, Amounts.time(Math.ceilDiv(leftMs, 1000)));
     }
 
     private void beginExtraction(Backup backup, Path target, SystemAccount owner) {
-        long startMs = SystemClock.nowMs();
         context.task()
                 .step(
                         "extracting backup " + backup.snapshot(),
-                        () -> measure(target, owner, backup.sizeBytes(), startMs));
-    }
-
-    /**
-     * Returns the progress of a restore into the directory, as text. The free space would also show
-     * the writes of others, so the files are measured.
-     */
-    private static String measure(
-            Path directory, SystemAccount owner, long totalBytes, long startMs) {
-        try {
-            long bytes =
-                    owner.call(
-                            () -> {
-                                try (Stream<Path> files = Files.walk(directory)) {
-                                    return files.mapToLong(each -> each.toFile().length()).sum();
-                                }
-                            });
-            return Amounts.progress(bytes, totalBytes, SystemClock.nowMs() - startMs);
-        } catch (IOException | UncheckedIOException _) {
-            return "";
-        }
+                        new ExtractionProgress(target, owner, backup.sizeBytes())::text);
     }
 }

@@ -3,12 +3,14 @@ package io.aplomb.storage.volume.cli;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.Tuning;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.VolumeEngine;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The subcommand {@code adopt}. It restarts nothing, and changes options only with {@code --fix}.
@@ -79,7 +81,8 @@ final class AdoptCommand {
 
     private static void fix(VolumeCall call, Volume volume)
             throws CommandFailure, IOException, InterruptedException {
-        Map<String, String> options = Safety.missingOptions(volume.definition());
+        Map<String, String> options = new TreeMap<>(Safety.missingOptions(volume.definition()));
+        options.putAll(Tuning.missingOptions(volume.definition()));
         options.forEach(
                 (option, value) -> call.progress("setting %s to %s".formatted(option, value)));
         call.gluster(volume).set(volume.name(), options);

@@ -13,19 +13,21 @@ import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.Diagnosis;
 import io.aplomb.storage.volume.HealProgress;
 import io.aplomb.storage.volume.Safety;
+import io.aplomb.storage.volume.Tuning;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The subcommands {@code heal} and {@code resolve}. */
 final class HealCommands {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
-    private static final Duration HEAL_LIMIT = Duration.ofDays(7);
+    static final Duration HEAL_LIMIT = Duration.ofDays(7);
     private static final int CHECKSUM_DIGITS = 16;
     static final String NEW_DISK = "--new-disk";
 
@@ -119,6 +121,7 @@ final class HealCommands {
     /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */
     static void awaitHealed(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
+        tune(call, call.whole(name));
         AtomicLong progressMs = new AtomicLong(SystemClock.nowMs());
         HealProgress heals = new HealProgress();
         AtomicLong lastTotal = new AtomicLong();
@@ -146,6 +149,20 @@ final class HealCommands {
                             ? Optional.empty()
                             : Optional.of(heals.describe(SystemClock.nowMs()));
                 });
+    }
+
+    /**
+     * Gives a volume that was adopted, or made by an earlier release, the options for fast heals.
+     */
+    private static void tune(VolumeCall call, Volume volume) throws InterruptedException {
+        Map<String, String> options = Tuning.missingOptions(volume.definition());
+        options.forEach(
+                (option, value) -> call.progress("setting %s to %s".formatted(option, value)));
+        try {
+            call.gluster(volume).set(volume.name(), options);
+        } catch (IOException refused) {
+            call.progress("Warning: the heals keep their present speed: " + refused.getMessage());
+        }
     }
 
     static int resolve(VolumeCall call) throws CommandFailure, IOException, InterruptedException {

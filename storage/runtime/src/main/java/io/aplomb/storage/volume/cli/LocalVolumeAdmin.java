@@ -7,6 +7,7 @@ import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.ServerChange;
+import io.aplomb.storage.volume.Tuning;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.VolumeEngine;
 import io.aplomb.storage.volume.VolumeSpec;
@@ -203,6 +204,7 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         if (!definition.started()) {
             gluster.set(name, Safety.missingOptions(definition));
             gluster.set(name, Safety.TLS_OPTIONS);
+            gluster.set(name, Tuning.missingOptions(definition));
             gluster.change("start", name, List.of());
         }
         call.store()

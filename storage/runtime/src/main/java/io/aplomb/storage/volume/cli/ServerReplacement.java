@@ -3,9 +3,11 @@ package io.aplomb.storage.volume.cli;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.host.time.Poll;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Definition;
+import io.aplomb.storage.volume.HealProgress;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.ServerChange;
 import io.aplomb.storage.volume.Volume;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
@@ -31,45 +34,93 @@ import java.util.stream.Stream;
  * </ul>
  */
 record ServerReplacement(VolumeCall call, String name, ServerChange change) {
-    /** The time for the heals between the remaining bricks. */
-    private static final Duration HEAL_LIMIT = Duration.ofMinutes(1);
+    /** The time for which the heals between the remaining bricks may make no progress. */
+    private static final Duration STALL_LIMIT = Duration.ofMinutes(1);
 
     private static final long PAUSE_MS = 2_000;
 
     /** By default, two bricks need no quorum, and could diverge. */
     private static final Map<String, String> QUORUM = Map.of("cluster.quorum-type", "auto");
 
+    /**
+     * A reason not to give up a node's bricks yet.
+     *
+     * @param files the number of files that a remaining copy has yet to receive; 0 if a brick is
+     *     offline
+     */
+    private record Objection(String text, long files) {}
+
+    /** Waits for the heals between the other bricks for as long as they advance. */
     static void requireCompleteWithout(VolumeCall call, String name, String node)
             throws CommandFailure, IOException, InterruptedException {
-        Poll poll = new Poll(HEAL_LIMIT, PAUSE_MS);
-        Optional<String> objection = objection(call, name, node);
-        while (objection.isPresent() && poll.pause()) {
-            objection = objection(call, name, node);
-        }
-        if (objection.isPresent()) {
-            throw CommandFailure.because(objection.get(), "  see: aplomb volume status " + name);
-        }
+        HealProgress heals = new HealProgress();
+        AtomicLong copies = new AtomicLong();
+        Poll stall = new Poll(STALL_LIMIT, PAUSE_MS);
+        call.await(
+                HealCommands.HEAL_LIMIT,
+                () -> {
+                    Optional<Objection> found = objection(call, name, node);
+                    if (found.isEmpty()) {
+                        return Optional.empty();
+                    }
+                    Objection objection = found.get();
+                    if (objection.files() > 0) {
+                        heals.observe(objection.files(), SystemClock.nowMs());
+                    }
+                    stall.progress(heals.position() + " " + copies.get());
+                    if (!stall.pause()) {
+                        if (objection.files() == 0 || !isCopying(call, name, node)) {
+                            throw CommandFailure.because(
+                                    objection.text(), "  see: aplomb volume status " + name);
+                        }
+                        copies.incrementAndGet();
+                    }
+                    return Optional.of(
+                            objection.files() == 0
+                                    ? objection.text()
+                                    : heals.describe(SystemClock.nowMs()));
+                });
+    }
+
+    /** Returns whether Gluster is copying a file. The count does not fall during a large one. */
+    private static boolean isCopying(VolumeCall call, String name, String node)
+            throws CommandFailure, IOException, InterruptedException {
+        String server =
+                call.volume(name).nodes().stream()
+                        .filter(each -> !each.equals(node))
+                        .findFirst()
+                        .orElse(node);
+        return call.peers()
+                .gluster(server)
+                .run("volume", "heal", name, "info", "summary")
+                .isHealing();
     }
 
     /**
      * A write needs two bricks, so one that remains knows of each write that another has missed.
      */
-    private static Optional<String> objection(VolumeCall call, String name, String node)
+    private static Optional<Objection> objection(VolumeCall call, String name, String node)
             throws CommandFailure, IOException {
         Volume volume = call.observe(name);
         Optional<String> offline = Safety.objectionToRemoval(volume, node);
         if (offline.isPresent()) {
-            return offline;
+            return Optional.of(new Objection(offline.get(), 0));
         }
         for (Brick leaving : volume.bricksOn(node)) {
             List<Brick> others = new ArrayList<>(volume.definition().setOf(leaving));
             others.remove(leaving);
             for (Brick copy : others.stream().filter(each -> !each.arbiter()).toList()) {
                 for (Brick source : others) {
-                    if (!source.equals(copy) && call.peers().hasChangesFor(volume, source, copy)) {
+                    long files =
+                            source.equals(copy)
+                                    ? 0
+                                    : call.peers().countChangesFor(volume, source, copy);
+                    if (files > 0) {
                         return Optional.of(
-                                "%s has missed some changes, so %s may have the only good copy of these files"
-                                        .formatted(volume.node(copy), node));
+                                new Objection(
+                                        "%s has missed some changes, so %s may have the only good copy of these files"
+                                                .formatted(volume.node(copy), node),
+                                        files));
                     }
                 }
             }

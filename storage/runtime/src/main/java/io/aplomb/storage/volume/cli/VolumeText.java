@@ -40,12 +40,13 @@ final class VolumeText {
     static String text(VolumeStatus volume) {
         StringBuilder text =
                 new StringBuilder(
-                        "Volume %s (%s, %s): %s\n"
+                        "Volume %s (%s, %s): %s%s\n"
                                 .formatted(
                                         volume.name(),
                                         volume.engine(),
                                         volume.layout(),
-                                        volume.state()));
+                                        volume.state(),
+                                        volume.timeLeftText()));
         if (!volume.directory().isEmpty()) {
             text.append(
                     "Mounted at %s on: %s\n"

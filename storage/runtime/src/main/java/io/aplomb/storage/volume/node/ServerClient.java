@@ -3,6 +3,7 @@ package io.aplomb.storage.volume.node;
 import static io.aplomb.host.rpc.Operation.EMPTY;
 
 import io.aplomb.host.control.ParallelCalls;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
@@ -74,6 +75,8 @@ public record ServerClient(Transport transport) {
     static final Operation<BrickPair, Boolean> HAS_CHANGES =
             new Operation<>("volumes.has-changes", BrickPair.class, Boolean.class);
 
+    static final Operation<BrickPair, Long> COUNT_CHANGES =
+            new Operation<>("volumes.count-changes", BrickPair.class, Long.class);
     static final Operation<BrickDirectories, NameCounts> COUNT_NAMES =
             new Operation<>("volumes.count-names", BrickDirectories.class, NameCounts.class);
     static final Operation<Repair, Integer> REPAIR =
@@ -184,12 +187,20 @@ public record ServerClient(Transport transport) {
         named().run(node, ASSUME_IDENTITY, new Identity(id, peers));
     }
 
-    /** Returns whether a brick has recorded changes that another has missed. */
-    public boolean hasChangesFor(Volume volume, Brick source, Brick other) throws IOException {
-        return named().call(
-                        volume.node(source),
-                        HAS_CHANGES,
-                        new BrickPair(new BrickName(volume, source), other));
+    /**
+     * Returns the number of files for which a brick has recorded changes that another has missed. A
+     * server of release 1.0.0-rc2 counts only up to 1.
+     */
+    public long countChangesFor(Volume volume, Brick source, Brick other) throws IOException {
+        BrickPair pair = new BrickPair(new BrickName(volume, source), other);
+        try {
+            return named().call(volume.node(source), COUNT_CHANGES, pair);
+        } catch (CallFailedException failed) {
+            if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
+                throw failed;
+            }
+            return named().call(volume.node(source), HAS_CHANGES, pair) ? 1 : 0;
+        }
     }
 
     /** Returns the number of names in each of some directories that a brick has. */

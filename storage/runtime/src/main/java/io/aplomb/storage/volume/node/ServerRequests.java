@@ -65,7 +65,13 @@ record ServerRequests(
                         ServerClient.HAS_CHANGES,
                         pair ->
                                 new LocalBrick(pair.source().volume(), brick(pair.source()))
-                                        .hasChangesFor(pair.other()))
+                                                .countChangesFor(pair.other())
+                                        > 0)
+                .on(
+                        ServerClient.COUNT_CHANGES,
+                        pair ->
+                                new LocalBrick(pair.source().volume(), brick(pair.source()))
+                                        .countChangesFor(pair.other()))
                 .onVoid(ServerClient.CREATE_EMPTY, ServerRequests::createEmpty)
                 .onVoid(ServerClient.RESTART, _ -> Glusterd.restart())
                 .on(ServerClient.FIND, ServerRequests::find)

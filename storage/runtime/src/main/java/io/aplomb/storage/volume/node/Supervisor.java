@@ -94,7 +94,8 @@ final class Supervisor {
         boolean unconnected = fresh.isOnline() && known.state() == BrickState.UNCONNECTED;
         return fresh.withState(unconnected ? known.state() : fresh.state())
                 .withFiles(known.splitFiles(), known.stalledFiles())
-                .withDiskFault(known.diskFault());
+                .withDiskFault(known.diskFault())
+                .withHealSecondsLeft(known.healSecondsLeft());
     }
 
     private void monitor() throws IOException, InterruptedException {
@@ -252,7 +253,9 @@ final class Supervisor {
             BrickReport known = latest.getOrDefault(found.brick(), volume.report(local.brick()));
             report =
                     found.withState(watch.observe(found.state(), connected, SystemClock.nowMs()))
-                            .withFiles(known.splitFiles(), known.stalledFiles());
+                            .withFiles(known.splitFiles(), known.stalledFiles())
+                            .withHealSecondsLeft(
+                                    watch.takeSecondsLeft(found.pending(), SystemClock.nowMs()));
         } catch (IOException failed) {
             log("examine " + local.brick().path(), failed);
             report =
