@@ -89,6 +89,19 @@ def read(root, count):
     print(int(count) / (time.time() - start))
 
 
+def probe(root, count):
+    """Stores an upload and reads a file ten times a second, while the file probing exists. Prints the 99th percentile in ms."""
+    os.makedirs(f"{root}/uploads", exist_ok=True)
+    times, deadline = [], time.time() + WRITER_LIMIT_S
+    while os.path.exists("probing") and (start := time.time()) < deadline:
+        number = random.randrange(int(count))
+        Path(f"{root}/uploads/{len(times) % 100}").write_text(text(FILE_BYTES))
+        assert len(Path(f"{root}/bulk/{number // 100 * 100}/{number}").read_bytes()) == FILE_BYTES
+        times.append(time.time() - start)
+        time.sleep(0.1)
+    print(1000 * sorted(times)[int(0.99 * len(times))])
+
+
 def append(path):
     """Prints the MB/s of writes of 8 kB, including one fsync."""
     start = time.time()

@@ -16,17 +16,25 @@ APLOMB, LOG, SCALE, ENGINE = sys.argv[1], open(sys.argv[2], "a", buffering=1), f
 TABLE_ROWS, SHARED_FILES, RELEASE_FILES = (round(each * SCALE) for each in (9_500_000, 100_000, 30_000))
 LIMIT_S = 200 + round(7200 * SCALE)
 DATA, COPY, SHARED = "/srv/database/data", "/srv/copy", "/srv/documents/web"
+BRICK = "/srv/files/brick"
+LOG_SNAPSHOTS = round(1440 * SCALE)
 LOAD = "/usr/bin/python3 load.py"
-MARIADB_BACKUP = f"mariadb-backup --backup --user=mysql --datadir={DATA} --socket=$(ss -xlH | grep -om1 '/[^ ]*\\(mysql\\|database\\)[^ ]*sock')"
+MARIADB_SOCKET = "--socket=$(ss -xlH | grep -om1 '/[^ ]*\\(mysql\\|database\\)[^ ]*sock')"
+MARIADB_BACKUP = f"mariadb-backup --backup --user=mysql --datadir={DATA} {MARIADB_SOCKET}"
 MARIADB_PREPARE = "mariadb-backup --prepare --target-dir=data"
+PGBACKREST = ("PGBACKREST_REPO1_CIPHER_PASS=benchmark pgbackrest --no-config --stanza=benchmark --repo1-path=$PWD/repository"
+              " --repo1-cipher-type=aes-256-cbc --lock-path=$PWD --log-level-file=off")
+PG_SOCKET = f"--pg1-socket-path=$(sed -n 5p {DATA}/postmaster.pid)"
 TOOLS = {
     "postgresql": dict(
         account="postgres",
+        next_log="cd /; psql -c 'SELECT txid_current()' -c 'SELECT pg_switch_wal()'",
         backup="pg_basebackup -D - -Ft -X fetch -c fast --no-manifest",
         restore="mkdir -m700 data; tar -xf base -C data; /usr/lib/postgresql/$(cat data/PG_VERSION)/bin/postgres --single -D data postgres",
         clone="pg_basebackup -D data -c fast --no-manifest"),
     "mariadb": dict(
         account="mysql",
+        next_log=f"mariadb {MARIADB_SOCKET} -e 'FLUSH LOCAL BINARY LOGS'",
         backup=MARIADB_BACKUP + " --stream=xbstream",
         restore="mkdir data; mbstream -x -C data <base; " + MARIADB_PREPARE,
         clone=f"{MARIADB_BACKUP} --target-dir=data; {MARIADB_PREPARE}"),
@@ -103,6 +111,13 @@ def measure(name, command):
     print(f"{name}: {run.seconds:.1f} s; silent for {silence:.0f} s; command {int(Path('memory').read_text()) * 1024 / 1e6:.0f} MB;"
           f" daemon +{growth:.0f} MB, largest {max(max(each.values()) for each in samples):.0f} MB")
     return run
+
+
+def phase_seconds(run, text):
+    """Returns the time from the first line of a command's progress that has a text, until the line after the last."""
+    found = [index for index, (_, line) in enumerate(run.lines) if text in line]
+    require(found, f"the command has not shown '{text}'")
+    return run.lines[found[-1] + 1][0] - run.lines[found[0]][0]
 
 
 def wait_for(description, condition, pause_s):
@@ -276,6 +291,44 @@ def file_backup():
     Run(f"{LOAD} read {SHARED}/bulk 100")
 
 
+def place():
+    back_up_files()
+    Run(f"find {SHARED}/bulk -mindepth 1 -maxdepth 1 | xargs -P 8 -n 10 rm -r")
+    run = measure("restore of all files", "backup restore files --confirm volume:files")
+    print(f"  {SHARED_FILES / phase_seconds(run, 'placing the files'):.0f} files placed per second")
+    require_files(SHARED, "node2")
+
+
+def percentile_during(work):
+    """Returns the result of some work, and the 99th percentile of an application's use of the shared files meanwhile."""
+    Path("probing").touch()
+    with start("node1", f"{LOAD} probe {SHARED} {SHARED_FILES}") as prober:
+        try:
+            result = work()
+        finally:
+            Path("probing").unlink()
+        output = prober.stdout.read()
+    require(prober.returncode == 0, "the application has failed: " + output[-500:])
+    return result, float(output)
+
+
+def require_equal_bricks():
+    sums = {Run(f"cd {BRICK}/web; find bulk -type f | sort | xargs sha256sum | sha256sum", each).text for each in ("node1", "node2")}
+    require(len(sums) == 1, "the bricks differ")
+    require_files(BRICK + "/web", "node2")
+
+
+def heal():
+    fill_volume()
+    _, usual_ms = percentile_during(lambda: time.sleep(60))
+    Run(f"mv {BRICK} /srv/former-brick", "node2")
+    wait_for("loss of the brick", lambda: "no-disk" in Run("aplomb volume status files || true").text, 1)
+    Run("rm -r /srv/former-brick", "node2")
+    run, healing_ms = percentile_during(lambda: measure("heal of an empty brick", f"volume heal files --new-disk node2:{BRICK} --confirm root-disk"))
+    print(f"  {SHARED_FILES / run.seconds:.0f} files per second; the application's 99th percentile is {healing_ms:.0f} ms, and usually {usual_ms:.0f} ms")
+    require_equal_bricks()
+
+
 def outage(way):
     """Returns the longest time between two commits while the primary moves."""
     primary, replica = roles()
@@ -343,8 +396,32 @@ def backup():
         tool_s = own_tool(TOOLS["restore"])
         remove_copies()
         name = re.search(r"backup (\w+) is verified", run.text)[1]
-        compare(measure("restore", f"backup restore database {name} --into node1:{COPY}").seconds, "the engine's tool", tool_s)
+        restored_s = measure("restore", f"backup restore database {name} --into node1:{COPY}").seconds
+        compare(restored_s, "the engine's tool", tool_s)
         remove_copies()
+        if ENGINE == "postgresql":
+            own_tool(f"{PGBACKREST} --pg1-path={DATA} {PG_SOCKET} stanza-create")
+            compare(stored_s, "pgBackRest's backup", own_tool(
+                f"{PGBACKREST} --pg1-path={DATA} {PG_SOCKET} --process-max=$(nproc) --compress-type=zst --start-fast --no-archive-check backup"))
+            compare(restored_s, "pgBackRest's restore", own_tool(f"{PGBACKREST} --pg1-path=$PWD/data --process-max=$(nproc) restore"))
+            remove_copies()
+
+
+def logs():
+    """Each snapshot has a new file of the log, as on a busy day, so that the restore needs all of them."""
+    def snapshots():
+        return int(Run("ls /mnt/backups/snapshots | wc -l").text)
+
+    back_up_database()
+    primary, wanted = roles()[0], snapshots() + LOG_SNAPSHOTS
+    Run("aplomb backup set database archive-every=1s")
+    Run(f"while [ $(ls /mnt/backups/snapshots | wc -l) -lt {wanted} ]; do"
+        f" runuser -u {TOOLS['account']} -- bash -ec {shlex.quote(TOOLS['next_log'])} >/dev/null; before=$(ls /mnt/backups/snapshots | wc -l);"
+        " while [ $(ls /mnt/backups/snapshots | wc -l) = $before ]; do sleep 0.1; done; done", primary)
+    Run("aplomb backup set database archive-every=1m")
+    run = measure(f"restore with {LOG_SNAPSHOTS} snapshots of the log", f"backup restore database --into node1:{COPY}")
+    print(f"  fetching the log has taken {phase_seconds(run, 'reading the log'):.0f} s")
+    remove_copies()
 
 
 def table():
@@ -380,7 +457,7 @@ def replace():
         reinstall("node2")
         wait_for("loss of node2", lambda: "offline" in Run("aplomb db status").text, 1)
         measure("machine replace", "machine replace node2")
-    require_files("/srv/files/brick/web", "node2")
+    require_equal_bricks()
 
 
 def rebuild():
@@ -388,15 +465,17 @@ def rebuild():
     back_up_database()
     Run("aplomb backup export-key >lab.key")
     reinstall("node1", "node2", "node3")
-    measure("rebuild", "rebuild --key lab.key --confirm rebuild")
+    run = measure("rebuild", "rebuild --key lab.key --files-last --confirm rebuild")
+    served_s = next(at for at, line in run.lines if re.match(r"\[\d+/\d+] restore the shared files", line))
+    print(f"  the site has served after {served_s:.0f} s; {SHARED_FILES / phase_seconds(run, 'placing the files'):.0f} files placed per second")
     require(int(sql("SELECT count(*) FROM bulk")) == TABLE_ROWS, "rows are missing")
     require_files(SHARED, "node1")
 
 
 def main():
-    print(f"{ENGINE} at scale {SCALE:g}")
+    print(f"{ENGINE} at scale {SCALE:g}, with {Run('restic version').text.split(' compiled')[0]}")
     failed = False
-    for row in release, dependencies, file_speed, file_backup, failover, backup, table, clone, replace, rebuild:
+    for row in release, dependencies, file_speed, file_backup, place, heal, failover, backup, logs, table, clone, replace, rebuild:
         name = row.__name__.replace("_", "-")
         if name in (sys.argv[5:] or [name]):
             try:

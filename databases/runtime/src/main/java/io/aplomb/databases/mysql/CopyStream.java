@@ -16,11 +16,10 @@ import java.time.Duration;
  * {@link #close} are thread-safe.
  *
  * <pre>
- * stream = verdict *(length data | keepalive) zero verdict
+ * stream = *(length data | keepalive) zero verdict
  * </pre>
  *
- * <p>A verdict is an error message, or an empty text for success. The first one says whether the
- * copy begins, and the second whether it is complete.
+ * <p>The verdict is an error message, or an empty text if the copy is complete.
  */
 final class CopyStream implements Closeable {
     /** The time without any message after which either side gives up. */

@@ -57,8 +57,7 @@ record MariadbClone(Instance instance, Upstream upstream) {
     /**
      * Fills an empty directory with a consistent copy of the primary's files.
      *
-     * @return the copy's GTID position; nothing if the directory is still empty, and a dump is to
-     *     be made
+     * @return the copy's GTID position; nothing if the directory is empty, and a dump is to be made
      */
     Optional<String> copyTo(Path data, Session primary) throws IOException, InterruptedException {
         Optional<String> obstacle = lastingObstacle(instance, primary);
@@ -71,21 +70,27 @@ record MariadbClone(Instance instance, Upstream upstream) {
             LOG.info("the clone is a dump, because {}", obstacle.get());
             return Optional.empty();
         }
-        String server = primary.text("@@server_id");
-        CopyStream opened;
         try {
-            opened = open(primary);
-        } catch (IOException unavailable) {
-            requireExactDump(primary, String.valueOf(unavailable.getMessage()));
+            return Optional.of(copyFiles(data, primary));
+        } catch (IOException failed) {
+            LOG.warn("the files of {} cannot be copied: {}", upstream, failed.getMessage());
+            requireExactDump(primary, String.valueOf(failed.getMessage()));
+            Account account = instance.installation().account();
+            account.removeDirectory(data, Instance.LONG_LIMIT);
+            account.createDirectory(data);
             return Optional.empty();
         }
-        try (CopyStream stream = opened) {
+    }
+
+    private String copyFiles(Path data, Session primary) throws IOException, InterruptedException {
+        String server = primary.text("@@server_id");
+        try (CopyStream stream = open(primary)) {
             receive(stream, data);
         }
         String position = position(data, server);
         MariadbBackups.prepare(instance.installation(), data, data);
         instance.installation().account().run("sh", "-ec", REMOVE_DESCRIPTIONS, data.toString());
-        return Optional.of(position);
+        return position;
     }
 
     private CopyStream open(Session primary) throws IOException, InterruptedException {
@@ -97,27 +102,21 @@ record MariadbClone(Instance instance, Upstream upstream) {
                     "mariadb-backup %s cannot prepare the files of MariaDB %s"
                             .formatted(own, theirs));
         }
-        CopyStream stream = new CopyStream(instance.environment().requestCopy(upstream.node()));
-        try {
-            String refusal = stream.receiveVerdict();
-            if (!refusal.isEmpty()) {
-                throw new IOException(upstream + ": " + refusal);
-            }
-            return stream;
-        } catch (IOException failed) {
-            stream.close();
-            throw failed;
-        }
+        return new CopyStream(instance.environment().requestCopy(upstream.node()));
     }
 
     /** Fails if a dump would change data. The status has not announced that in these cases. */
     private static void requireExactDump(Session primary, String reason) throws IOException {
-        List<String> losses = MariadbDump.losses(primary);
+        List<String> losses;
+        try {
+            losses = MariadbDump.losses(primary);
+        } catch (IOException primaryIsLost) {
+            throw new IOException("the files cannot be copied: " + reason, primaryIsLost);
+        }
         if (!losses.isEmpty()) {
             throw new IOException(
                     "the files cannot be copied (%s), and %s".formatted(reason, losses.getFirst()));
         }
-        LOG.warn("the clone is a dump, because the files cannot be copied: {}", reason);
     }
 
     private void receive(CopyStream stream, Path data) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import io.aplomb.databases.server.Account;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,11 +45,11 @@ record MariadbDonor(Instance instance) {
             account.createDirectory(parent);
             account.run("mkdir", "-m", "700", work.toString());
         } catch (IOException unavailable) {
+            stream.sendData(InputStream.nullInputStream(), () -> {});
             stream.sendVerdict(String.valueOf(unavailable.getMessage()));
             return;
         }
         try {
-            stream.sendVerdict("");
             stream.sendVerdict(copy(command, stream));
         } catch (IOException failed) {
             LOG.warn(

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +79,7 @@ final class PipedProgram implements AutoCloseable {
             if (process.waitFor(Duration.ofSeconds(1))) {
                 requireSuccess();
             }
-            throw new IOException(failed.getCause().getMessage(), failed);
+            throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
         }
     }
 

@@ -175,12 +175,13 @@ final class MariadbServerTest extends EngineScenarios {
                     "CREATE TABLE app.samples (id INT, f FLOAT)");
             administrator.execute(
                     "CREATE TRIGGER app.counts BEFORE UPDATE ON app.places FOR EACH ROW SET NEW.n = OLD.n + 1");
-            primary().sendsCopies = false;
+            primary().copyLimitBytes = 1 << 20;
             try {
                 assertThatThrownBy(() -> follow(replica, false, Member.Request.CLONE))
-                        .hasMessageContainingAll("unknown request", "FLOAT values of app.samples");
+                        .hasMessageContainingAll(
+                                "closed the connection", "FLOAT values of app.samples");
             } finally {
-                primary().sendsCopies = true;
+                primary().copyLimitBytes = Long.MAX_VALUE;
             }
             client.execute("CREATE TABLE app.volatile_rows (id INT) ENGINE = MEMORY");
             assertThat(primary().server().uncovered().getLast())
@@ -243,6 +244,21 @@ final class MariadbServerTest extends EngineScenarios {
             assertThat(replica.data()).isDirectoryNotContaining("glob:**/*backup*");
             client.execute(
                     "DROP VIEW app.invalid", "DROP TABLE app.readings, app.rates, app.notes");
+        }
+        follow(replica, true);
+    }
+
+    @Test
+    void aCopyThatBreaksOffIsReplacedByADump() throws Exception {
+        TestNode replica = replicas().getLast();
+        primary().copyLimitBytes = 12 << 20;
+        try (Session client = primary().client()) {
+            client.execute("CREATE TABLE app.kept AS SELECT seq FROM app.seq_1_to_10");
+            follow(replica, false, Member.Request.CLONE);
+            awaitValue(replica, "SELECT COUNT(*) FROM app.kept", "10");
+            client.execute("DROP TABLE app.kept");
+        } finally {
+            primary().copyLimitBytes = Long.MAX_VALUE;
         }
         follow(replica, true);
     }

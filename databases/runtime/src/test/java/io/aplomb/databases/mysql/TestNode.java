@@ -8,7 +8,9 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.host.security.Pem;
 import io.aplomb.testkit.Polling;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -37,8 +39,8 @@ final class TestNode implements Environment {
     /** The nodes of all tests, by their state directories. */
     private static final Map<Path, TestNode> NODES = new ConcurrentHashMap<>();
 
-    /** Whether other nodes reach this one's daemon. */
-    volatile boolean sendsCopies = true;
+    /** The number of bytes after which a connection that carries this node's files breaks. */
+    volatile long copyLimitBytes = Long.MAX_VALUE;
 
     private final AtomicInteger copies = new AtomicInteger();
     private final String name;
@@ -162,12 +164,10 @@ final class TestNode implements Environment {
     @Override
     public Socket requestCopy(String node) throws IOException {
         TestNode donor = Objects.requireNonNull(NODES.get(state.resolveSibling(node + "-state")));
-        if (!donor.sendsCopies) {
-            throw new IOException("unknown request");
-        }
         donor.copies.incrementAndGet();
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Socket client = new Socket(listening.getInetAddress(), listening.getLocalPort());
+            Socket client = new BreakingSocket(donor.copyLimitBytes);
+            client.connect(listening.getLocalSocketAddress());
             Socket accepted = listening.accept();
             Thread.startVirtualThread(
                     new FutureTask<>(
@@ -178,6 +178,27 @@ final class TestNode implements Environment {
                                 }
                             }));
             return client;
+        }
+    }
+
+    /** A socket whose input ends early. */
+    private static final class BreakingSocket extends Socket {
+        private long leftBytes;
+
+        BreakingSocket(long limitBytes) {
+            this.leftBytes = limitBytes;
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] buffer, int offset, int length) throws IOException {
+                    int count = leftBytes <= 0 ? -1 : super.read(buffer, offset, length);
+                    leftBytes -= Math.max(0, count);
+                    return count;
+                }
+            };
         }
     }
 

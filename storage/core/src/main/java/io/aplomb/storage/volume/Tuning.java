@@ -14,10 +14,7 @@ public final class Tuning {
                     "cluster.shd-max-threads", "8",
                     // By default, one thread of a brick serves all heals. While requests wait for
                     // it, the other threads poll the queue, and occupy the processors.
-                    "performance.enable-least-priority", "off",
-                    // The default of 16,384 makes a brick look up a large volume's files
-                    // repeatedly.
-                    "network.inode-lru-limit", "200000");
+                    "performance.enable-least-priority", "off");
 
     private Tuning() {}
 

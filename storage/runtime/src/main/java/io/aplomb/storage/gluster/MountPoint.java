@@ -36,6 +36,12 @@ public record MountPoint(Path directory) {
     private static final String NO_META = "xlator-option=meta-autoload.meta-dir-name=/";
 
     /**
+     * The number of files that the client remembers. A backup must look up each other file on all
+     * bricks, which takes five times as long. The default is 65,536.
+     */
+    private static final String INODE_LIMIT = "lru-limit=200000";
+
+    /**
      * Any user can make the client write its statistics here, by setting the extended attribute
      * {@code glusterfs.io-stats-dump}. They have the names of all users' files.
      */
@@ -133,6 +139,8 @@ public record MountPoint(Path directory) {
                     "-o",
                     "nosuid,nodev,"
                             + NO_META
+                            + ","
+                            + INODE_LIMIT
                             + (others.isEmpty() ? "" : ",backup-volfile-servers=" + others));
         } catch (IOException failed) {
             String reason =

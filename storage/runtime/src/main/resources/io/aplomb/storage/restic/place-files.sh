@@ -72,8 +72,10 @@ find . -type f -links 1 -print0 | sorted | comm -z -23 - "$source.present" >"$so
 : >"$source.placed"
 if [ -s "$source.missing" ] && stage 2>/dev/null; then
   cd $private/new
-  find . -mindepth 1 -type d ! -exec test -e "$live/{}" \; -exec mv -T {} "$live/{}" \; -prune 2>/dev/null || true
-  find . -type f -print0 | in_parallel move
+  # rsync replaces a symbolic link that has the name of a directory.
+  find . -mindepth 1 -type f -print0 -o -exec test -L "$live/{}" \; -prune \
+    -o ! -exec test -e "$live/{}" \; -exec mv -T {} "$live/{}" \; -prune >"$source.remaining" 2>/dev/null
+  in_parallel move <"$source.remaining"
   find . -type f -print0 | sorted | comm -z -23 "$source.missing" - >"$source.placed"
   cd "$source"
 fi

@@ -187,6 +187,24 @@ class ResticTest {
     }
 
     @Test
+    void restore_overRootsLinkToADirectory_replacesTheLink() throws Exception {
+        sh("mkdir -p live elsewhere; ln -s ../elsewhere live/uploads");
+
+        new FileRestore(Supplement.NONE, work())
+                .merge(
+                        guarded("live"),
+                        target ->
+                                SystemPrograms.run(
+                                        "sh",
+                                        "-ec",
+                                        "cd $0; umask 022; mkdir -p uploads/2026; touch uploads/a uploads/2026/b",
+                                        target.toString()));
+
+        assertThat(sh("find live elsewhere -type f | sort"))
+                .isEqualTo("live/uploads/2026/b\nlive/uploads/a\n");
+    }
+
+    @Test
     void filesOfManySnapshots_areReadThroughOneMount_andDamageIsStillRecognized() throws Exception {
         RequiredTool.path("fusermount");
         sh("chown 1234 vault; mkdir fetched");
