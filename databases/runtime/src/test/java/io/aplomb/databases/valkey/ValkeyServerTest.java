@@ -265,6 +265,16 @@ final class ValkeyServerTest {
     }
 
     @Test
+    void replicaBuffer_hasNoLimitInTime() throws Exception {
+        first.adjustRetainedLog();
+
+        try (ValkeyConnection connection = new Instance(node("n1")).connect()) {
+            assertThat(connection.call("CONFIG", "GET", "client-output-buffer-limit").getLast())
+                    .contains(" 268435456 0 0");
+        }
+    }
+
+    @Test
     void switchover_toAStoppedReplica_leavesThePrimaryWritable() throws Exception {
         second.stop();
 

@@ -102,6 +102,9 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
         if (command.has(PlatformSpec.TIME)) {
             arguments.addAll(List.of(PlatformSpec.TIME, command.value(PlatformSpec.TIME, "")));
         }
+        if (command.has(PlatformSpec.FILES_LAST)) {
+            arguments.add(PlatformSpec.FILES_LAST);
+        }
         return arguments;
     }
 }

@@ -23,6 +23,9 @@ public final class PlatformSpec {
     /** The option of a rebuild that names the time to return to. */
     public static final String TIME = "--time";
 
+    /** The option of a rebuild that starts the applications before their files are restored. */
+    public static final String FILES_LAST = "--files-last";
+
     /** The option that accepts a consequence. */
     public static final String CONFIRM = "--confirm";
 

@@ -38,7 +38,9 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                             PlatformCommands.compile(source, site),
                             PlatformCommands.options(command),
                             out::println)
-                    .rebuild(backup.rebuild(site).withFilesLast(command.has("--files-last")));
+                    .rebuild(
+                            backup.rebuild(site)
+                                    .withFilesLast(command.has(PlatformSpec.FILES_LAST)));
         }
         out.printf(
                 "Rebuilt %s in %s.%n",

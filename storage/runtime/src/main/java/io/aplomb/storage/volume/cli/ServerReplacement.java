@@ -84,16 +84,20 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
 
     /** Returns whether Gluster is copying a file. The count does not fall during a large one. */
     private static boolean isCopying(VolumeCall call, String name, String node)
-            throws CommandFailure, IOException, InterruptedException {
+            throws CommandFailure, InterruptedException {
         String server =
                 call.volume(name).nodes().stream()
                         .filter(each -> !each.equals(node))
                         .findFirst()
                         .orElse(node);
-        return call.peers()
-                .gluster(server)
-                .run("volume", "heal", name, "info", "summary")
-                .isHealing();
+        try {
+            return call.peers()
+                    .gluster(server)
+                    .run("volume", "heal", name, "info", "summary")
+                    .isHealing();
+        } catch (IOException _) {
+            return false; // the objection says more than this failure
+        }
     }
 
     /**
