@@ -410,14 +410,14 @@ def backup():
 def logs():
     """Each snapshot has a new file of the log, as on a busy day, so that the restore needs all of them."""
     def snapshots():
-        return int(Run("ls /mnt/backups/snapshots | wc -l").text)
+        return int(Run("ls /srv/lab-backups/snapshots | wc -l").text)
 
     back_up_database()
     primary, wanted = roles()[0], snapshots() + LOG_SNAPSHOTS
     Run("aplomb backup set database archive-every=1s")
-    Run(f"while [ $(ls /mnt/backups/snapshots | wc -l) -lt {wanted} ]; do"
-        f" runuser -u {TOOLS['account']} -- bash -ec {shlex.quote(TOOLS['next_log'])} >/dev/null; before=$(ls /mnt/backups/snapshots | wc -l);"
-        " while [ $(ls /mnt/backups/snapshots | wc -l) = $before ]; do sleep 0.1; done; done", primary)
+    Run(f"while [ $(ls /srv/lab-backups/snapshots | wc -l) -lt {wanted} ]; do"
+        f" runuser -u {TOOLS['account']} -- bash -ec {shlex.quote(TOOLS['next_log'])} >/dev/null; before=$(ls /srv/lab-backups/snapshots | wc -l);"
+        " while [ $(ls /srv/lab-backups/snapshots | wc -l) = $before ]; do sleep 0.1; done; done", primary)
     Run("aplomb backup set database archive-every=1m")
     run = measure(f"restore with {LOG_SNAPSHOTS} snapshots of the log", f"backup restore database --into node1:{COPY}")
     print(f"  fetching the log has taken {phase_seconds(run, 'reading the log'):.0f} s")
