@@ -8,15 +8,23 @@ import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.host.security.Pem;
 import io.aplomb.testkit.Polling;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.mariadb.jdbc.Configuration;
@@ -28,6 +36,13 @@ import org.mariadb.jdbc.Driver;
 final class TestNode implements Environment {
     static final String PASSWORD = "it's a \\ secret";
 
+    /** The nodes of all tests, by their state directories. */
+    private static final Map<Path, TestNode> NODES = new ConcurrentHashMap<>();
+
+    /** The number of bytes after which a connection that carries this node's files breaks. */
+    volatile long copyLimitBytes = Long.MAX_VALUE;
+
+    private final AtomicInteger copies = new AtomicInteger();
     private final String name;
     private final AtomicReference<ReplicaSet> set;
     volatile String replicationSecret;
@@ -53,6 +68,7 @@ final class TestNode implements Environment {
         this.processes = new ServerProcesses("db", AgentPaths.of(name, state), () -> {});
         this.installation = Installation.find(this);
         this.server = set().isGalera() ? GaleraServer.open(this) : MysqlServer.open(this);
+        NODES.put(state, this);
     }
 
     DatabaseServer server() {
@@ -138,6 +154,52 @@ final class TestNode implements Environment {
     @Override
     public String secret(String secret) {
         return secret.equals(settings().replicationSecret()) ? replicationSecret : PASSWORD;
+    }
+
+    /** Returns the number of copies of its files that other nodes have requested. */
+    int copies() {
+        return copies.get();
+    }
+
+    @Override
+    public Socket requestCopy(String node) throws IOException {
+        TestNode donor = Objects.requireNonNull(NODES.get(state.resolveSibling(node + "-state")));
+        donor.copies.incrementAndGet();
+        try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Socket client = new BreakingSocket(donor.copyLimitBytes);
+            client.connect(listening.getLocalSocketAddress());
+            Socket accepted = listening.accept();
+            Thread.startVirtualThread(
+                    new FutureTask<>(
+                            () -> {
+                                try (accepted) {
+                                    donor.server.sendCopy(accepted);
+                                    return "";
+                                }
+                            }));
+            return client;
+        }
+    }
+
+    /** A socket whose input ends early. */
+    private static final class BreakingSocket extends Socket {
+        private long leftBytes;
+
+        BreakingSocket(long limitBytes) {
+            this.leftBytes = limitBytes;
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new FilterInputStream(super.getInputStream()) {
+                @Override
+                public int read(byte[] buffer, int offset, int length) throws IOException {
+                    int count = leftBytes <= 0 ? -1 : super.read(buffer, offset, length);
+                    leftBytes -= Math.max(0, count);
+                    return count;
+                }
+            };
+        }
     }
 
     @Override

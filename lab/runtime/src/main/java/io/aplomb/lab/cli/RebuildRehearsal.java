@@ -113,6 +113,9 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
                                 used.toString(),
                                 PlatformSpec.CONFIRM,
                                 Rebuild.CONFIRMATION));
+        if (command.has(PlatformSpec.FILES_LAST)) {
+            arguments.add(PlatformSpec.FILES_LAST);
+        }
         arguments.addAll(backupOptions(command, lab));
         return platforms.runOn(lab, site.nodes().getFirst(), arguments);
     }

@@ -142,6 +142,7 @@ final class Planner {
             address();
             instances.startAndReplace();
         }
+        rebuild.lateFiles();
         deployment.others();
         alerts();
         if (isShared()) {

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param points the state to restore, by job
  * @param secrets the names of the secrets in the backup
  * @param certificate the text of the administrator's own certificate file; empty if there is none
+ * @param filesLast whether the applications start before the shared files are restored
  * @param dataOnly whether the plan ends after the release commands, so that no application starts
  */
 public record Rebuild(
@@ -22,6 +23,7 @@ public record Rebuild(
         Map<String, RestorePoint> points,
         Set<String> secrets,
         String certificate,
+        boolean filesLast,
         boolean dataOnly) {
     /** The name of the confirmation that a rebuild needs. */
     public static final String CONFIRMATION = "rebuild";
@@ -43,6 +45,26 @@ public record Rebuild(
     public Rebuild {
         points = Map.copyOf(points);
         secrets = Set.copyOf(secrets);
+    }
+
+    /** Describes a rebuild in which all data is in place before an application starts. */
+    public Rebuild(
+            Key key,
+            long targetMs,
+            Map<String, RestorePoint> points,
+            Set<String> secrets,
+            String certificate) {
+        this(key, targetMs, points, secrets, certificate, false, false);
+    }
+
+    /** Returns a copy with another order of the applications and the shared files. */
+    public Rebuild withFilesLast(boolean last) {
+        return new Rebuild(key, targetMs, points, secrets, certificate, last, dataOnly);
+    }
+
+    /** Returns a copy whose plan ends before any application starts. */
+    public Rebuild ofDataOnly() {
+        return new Rebuild(key, targetMs, points, secrets, certificate, false, true);
     }
 
     /** Returns the restores that a journal has as done. */

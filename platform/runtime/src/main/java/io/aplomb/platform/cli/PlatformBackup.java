@@ -179,17 +179,18 @@ public final class PlatformBackup implements AutoCloseable {
      */
     Rebuild rebuild(Platform site, boolean dataOnly) throws IOException, InterruptedException {
         Backup state = point(DataOperations.STATE_JOB).backup();
-        return new Rebuild(
-                new Rebuild.Key(
-                        repository.location(),
-                        repository.password(),
-                        repository.credentials(),
-                        repository.knownHosts()),
-                targetMs.orElse(0),
-                points(site, dataOnly),
-                contents.secrets(state),
-                contents.includedFile(state),
-                dataOnly);
+        Rebuild whole =
+                new Rebuild(
+                        new Rebuild.Key(
+                                repository.location(),
+                                repository.password(),
+                                repository.credentials(),
+                                repository.knownHosts()),
+                        targetMs.orElse(0),
+                        points(site, dataOnly),
+                        contents.secrets(state),
+                        contents.includedFile(state));
+        return dataOnly ? whole.ofDataOnly() : whole;
     }
 
     /** Returns the platform file of the backup. */

@@ -41,7 +41,9 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                             PlatformCommands.compile(source, site),
                             PlatformCommands.options(command),
                             out::println)
-                    .rebuild(backup.rebuild(site, false));
+                    .rebuild(
+                            backup.rebuild(site, false)
+                                    .withFilesLast(command.has(PlatformSpec.FILES_LAST)));
             long endMs = System.currentTimeMillis();
             Optional<LastRebuild> last =
                     Optional.of(

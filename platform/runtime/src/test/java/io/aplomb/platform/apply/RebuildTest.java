@@ -91,8 +91,7 @@ class RebuildTest {
                 targetMs,
                 points,
                 Set.of("database-password"),
-                certificate,
-                false);
+                certificate);
     }
 
     private void rebuild(String yaml) throws Exception {
@@ -143,17 +142,41 @@ class RebuildTest {
 
     @Test
     void copyForStaging_isMigratedAndMasked_andNoApplicationStarts() throws Exception {
-        Rebuild all = backups(0, "");
         String yaml =
                 FakePlatform.FILE.replace("./server", "./server, release: ./migrate, mask: ./mask");
 
-        applier(yaml)
-                .restoreMasked(new Rebuild(all.key(), 0, all.points(), all.secrets(), "", true));
+        applier(yaml).restoreMasked(backups(0, "").ofDataOnly());
 
         assertThat(cluster.log)
                 .containsSubsequence(
                         "restore database", "restore files", "run web.release", "run web.mask");
         assertThat(Instance.all(new Observer(cluster).cib())).isEmpty();
+    }
+
+    @Test
+    void filesLast_startsTheSiteFirst_andARepetitionWithoutItKeepsWhatTheSiteHasWritten()
+            throws Exception {
+        applier(FILE).rebuild(backups(0, "").withFilesLast(true));
+
+        assertThat(cluster.log)
+                .containsSubsequence(
+                        "restore database",
+                        "configure haproxy.cfg on n2",
+                        "restore files",
+                        "backup take over 3");
+        int restore = cluster.log.indexOf("restore files");
+        assertConverged(FILE);
+
+        cleanMachines();
+        cluster.killedAfter = restore;
+        assertThatThrownBy(() -> applier(FILE).rebuild(backups(0, "").withFilesLast(true)))
+                .isInstanceOf(FakeCluster.Killed.class);
+        cluster.killedAfter = -1;
+        // The fake refuses a restore that would overwrite the files of a running application.
+        rebuild(FILE);
+
+        assertThat(cluster.log).contains("restore files");
+        assertConverged(FILE);
     }
 
     @Test

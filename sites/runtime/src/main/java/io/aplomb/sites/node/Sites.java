@@ -286,16 +286,22 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         try {
             return isPeer(fingerprint)
                     && (services().platform().mayOpen(stream)
-                            || isShared(stream.request(RsyncServer.RUN).mirror()));
+                            || (stream.operation().equals(MemberClient.SEND_COPY.name())
+                                    ? isShared(
+                                            Item.Kind.DATABASE,
+                                            stream.request(MemberClient.SEND_COPY))
+                                    : isShared(
+                                            Item.Kind.DIRECTORY,
+                                            stream.request(RsyncServer.RUN).mirror())));
         } catch (IOException invalid) {
             return false;
         }
     }
 
-    private boolean isShared(String directory) {
+    private boolean isShared(Item.Kind kind, String item) {
         return pairing().stream()
-                .flatMap(site -> site.configuration().names(Item.Kind.DIRECTORY).stream())
-                .anyMatch(name -> name.equals(directory));
+                .flatMap(site -> site.configuration().names(kind).stream())
+                .anyMatch(name -> name.equals(item));
     }
 
     @Override
