@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,11 @@ final class LabDirectories {
 
     Path directory(String lab) {
         return root.resolve(lab);
+    }
+
+    /** Returns a name for a lab that differs from that of any lab in another directory. */
+    String uniqueName(String lab) {
+        return lab + "-" + HexFormat.of().toHexDigits(root.hashCode());
     }
 
     static Path socket(Path directory) {

@@ -46,7 +46,8 @@ record RebuildRehearsal(LabPlatforms platforms, LabDirectories labs) {
         Path lab;
         Platform site;
         try (PlatformBackup backup =
-                PlatformBackup.open(command, "rehearsal-" + name, platforms.out())) {
+                PlatformBackup.open(
+                        command, labs.uniqueName("rehearsal-" + name), platforms.out())) {
             Source source = backup.source(file.toString());
             site = source.contents().main();
             Optional<Path> booted =

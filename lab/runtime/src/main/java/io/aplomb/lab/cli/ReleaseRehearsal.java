@@ -42,7 +42,7 @@ record ReleaseRehearsal(LabPlatforms platforms, LabDirectories labs) {
             RehearsalReport.Restore restore;
             Production production;
             String node;
-            try (PlatformBackup backup = PlatformBackup.open(command, LAB, platforms.out())) {
+            try (PlatformBackup backup = lab.openBackup(command)) {
                 Platform former = backup.source().contents().main();
                 Path topology = topology(backup.source(), source);
                 production = production(command, former, productionLab);

@@ -40,7 +40,7 @@ record StagingRefresh(LabPlatforms platforms) {
             Path archive = lab.sibling("zip");
             archive.toFile().deleteOnExit();
             long asOfMs;
-            try (PlatformBackup backup = PlatformBackup.open(command, LAB, platforms.out())) {
+            try (PlatformBackup backup = lab.openBackup(command)) {
                 check(new Staging(source.contents(), backup.source().contents()), command);
                 asOfMs = backup.dataAsOfMs(site);
                 lab.create(source.file(), parts);

@@ -1,8 +1,10 @@
 package io.aplomb.lab.cli;
 
+import io.aplomb.base.command.Arguments;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.lab.IsolationMode;
 import io.aplomb.linux.Processes;
+import io.aplomb.platform.cli.PlatformBackup;
 import io.aplomb.platform.model.LabPart;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -79,6 +81,11 @@ final class TemporaryLab implements AutoCloseable {
         }
         Runtime.getRuntime().addShutdownHook(lab.atExit);
         return lab;
+    }
+
+    /** Opens the backups that a command line names. */
+    PlatformBackup openBackup(Arguments command) throws IOException, InterruptedException {
+        return PlatformBackup.open(command, labs.uniqueName(name), platforms.out());
     }
 
     Path directory() {
@@ -167,6 +174,10 @@ final class TemporaryLab implements AutoCloseable {
     public void close() throws IOException {
         try (lock) {
             removeQuietly();
+            // Once the lock is released, the name may be that of another command's lab.
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException _) {
+            // The JVM is exiting, and has started the hook.
         }
     }
 }

@@ -32,6 +32,9 @@ public record Staging(PlatformFile file, PlatformFile production) {
                     "the file's backups go to the repository of %s; remove 'backups', or choose another place"
                             .formatted(source.name()));
         }
+        if (file.recovery().isPresent()) {
+            obstacles.add("the file has a recovery site; remove that from a staging platform");
+        }
         if (staging.database().isEmpty() && staging.files().isEmpty()) {
             obstacles.add("the file has neither a database nor shared files");
         }
