@@ -408,23 +408,24 @@ final class FakeCluster implements Cluster {
                         .withDatabases(data.databases())
                         .withVolumes(data.volumes())
                         .withService(service())
-                        .withSite(
-                                !data.peer.isEmpty() && reportsSite
-                                        ? new SiteStatus(
-                                                name,
-                                                SiteStatus.SiteStep.UNREPORTED,
-                                                "other",
-                                                SiteStatus.SiteStep.UNREPORTED,
-                                                0,
-                                                active ? name : "other",
-                                                1,
-                                                "",
-                                                List.of(),
-                                                List.of(),
-                                                standbySite())
-                                        : null);
+                        .withSite(!data.peer.isEmpty() && reportsSite ? site() : null);
         return new PlatformSnapshot(
                 nowMs, name, self, cluster, addresses.keySet().stream().map(this::status).toList());
+    }
+
+    private SiteStatus site() {
+        return new SiteStatus(
+                name,
+                SiteStatus.SiteStep.UNREPORTED,
+                "other",
+                SiteStatus.SiteStep.UNREPORTED,
+                0,
+                active ? name : "other",
+                1,
+                "",
+                List.of(),
+                List.of(),
+                standbySite());
     }
 
     private SiteStatus.Standby standbySite() {

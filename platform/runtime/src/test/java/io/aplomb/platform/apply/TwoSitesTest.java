@@ -16,6 +16,7 @@ import io.aplomb.platform.plan.SiteVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,7 +112,9 @@ class TwoSitesTest {
                                 Instance.all(cib).getFirst(),
                                 Optional.of(
                                         new DrillInstance.Server(
-                                                IpAddress.parse("192.0.2.12"), 15432)),
+                                                Objects.requireNonNull(
+                                                        IpAddress.parse("192.0.2.12")),
+                                                15432)),
                                 Optional.of("/srv/documents"))
                         .definition();
 
