@@ -31,7 +31,7 @@ public final class Capabilities {
                 List.of(
                         new FingerprintService(state, sites),
                         new AlertTestService(),
-                        new DatabaseService(databases, backups, sites),
+                        new DatabaseService(databases, backups),
                         new VolumeService(new Volumes(state), new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),
                         new SiteService(sites, databases),

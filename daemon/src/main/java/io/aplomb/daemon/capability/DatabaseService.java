@@ -14,13 +14,12 @@ import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.sites.node.SiteGate;
-import io.aplomb.sites.node.Sites;
 import io.aplomb.storage.backup.node.Backups;
 import java.util.List;
 import java.util.Map;
 
 /** The replica sets, and {@code aplomb db}. */
-record DatabaseService(Databases databases, Backups backups, Sites sites) implements DaemonService {
+record DatabaseService(Databases databases, Backups backups) implements DaemonService {
     @Override
     public List<ResourceAgent> agents() {
         return List.of(databases.agent());
@@ -61,7 +60,7 @@ record DatabaseService(Databases databases, Backups backups, Sites sites) implem
                 node,
                 new SiteGate(node, daemon.state())::database,
                 new MemberClient(daemon.transport(), daemon.pooled()),
-                sites.streams(daemon.streams()));
+                daemon.streams());
     }
 
     @Override

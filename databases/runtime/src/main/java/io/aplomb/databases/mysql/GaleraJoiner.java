@@ -63,10 +63,7 @@ final class GaleraJoiner {
         }
         try (CopyProgress _ =
                 CopyProgress.watch(
-                        "cloning",
-                        installation.data().resolve(".sst"),
-                        this::estimateBytes,
-                        this::showTransfer)) {
+                        "cloning", installation.data().resolve(".sst"), 0, this::showTransfer)) {
             awaitSynced();
         } catch (IOException failed) {
             if (process.isHalfTransferred()) {
@@ -83,11 +80,6 @@ final class GaleraJoiner {
             mayBeUnsynced = false;
         }
         rebuild.removeReplacedData();
-    }
-
-    private long estimateBytes() {
-        return Rebuild.estimateBytes(
-                () -> Upstream.of(environment, environment.set().primary()).connect());
     }
 
     private void showTransfer(String description) {

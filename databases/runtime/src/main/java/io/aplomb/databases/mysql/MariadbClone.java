@@ -21,6 +21,9 @@ record MariadbClone(Instance instance, Upstream upstream) {
     /** The storage engines besides InnoDB whose rows mariadb-backup copies. */
     private static final Set<String> COPIED = Set.of("MyISAM", "Aria", "CSV", "ARCHIVE");
 
+    /** mariadb-backup would block the commits until a slow link has taken the end of its copy. */
+    private static final String OTHER_SITE = "it crosses the link between the sites";
+
     private static final String HAS_KEYS =
             "EXISTS (SELECT 1 FROM information_schema.plugins WHERE plugin_type = 'ENCRYPTION' AND plugin_status = 'ACTIVE')";
 
@@ -28,16 +31,21 @@ record MariadbClone(Instance instance, Upstream upstream) {
     private static final String REMOVE_DESCRIPTIONS =
             "cd \"$0\"; find . -maxdepth 1 -type f \\( -name 'xtrabackup_*' -o -name 'mariadb_backup_*' -o -name backup-my.cnf \\) -delete";
 
+    /** Returns why the clones of some servers are always dumps, for the status. */
+    static Optional<String> reasonForDumps(Instance instance, Session primary) throws IOException {
+        return instance.environment().settings().remoteServers().isEmpty()
+                ? lastingObstacle(instance, primary)
+                : Optional.of(OTHER_SITE);
+    }
+
     /**
      * Returns why every clone of a primary is a dump; nothing if its files can be copied.
      *
      * @param instance the local server, which may be that primary
      */
-    static Optional<String> lastingObstacle(Instance instance, Session primary) throws IOException {
+    private static Optional<String> lastingObstacle(Instance instance, Session primary)
+            throws IOException {
         ReplicaSet set = instance.environment().set();
-        if (set.isGalera()) {
-            return Optional.of("the primary is a Galera server");
-        }
         if (set.settings().blocksWithoutReplica() && set.members().size() <= 2) {
             // mariadb-backup waits for the commits, and these wait for the clone.
             return Optional.of("commits wait for the only replica");
@@ -60,7 +68,10 @@ record MariadbClone(Instance instance, Upstream upstream) {
      * @return the copy's GTID position; nothing if the directory is empty, and a dump is to be made
      */
     Optional<String> copyTo(Path data, Session primary) throws IOException, InterruptedException {
-        Optional<String> obstacle = lastingObstacle(instance, primary);
+        Optional<String> obstacle =
+                instance.environment().set().find(upstream.node()).isEmpty()
+                        ? Optional.of(OTHER_SITE)
+                        : lastingObstacle(instance, primary);
         if (obstacle.isEmpty()
                 && instance.environment().settings().blocksWithoutReplica()
                 && primary.status("Rpl_semi_sync_master_clients").equals("0")) {

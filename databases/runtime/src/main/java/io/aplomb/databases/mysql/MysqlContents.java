@@ -86,7 +86,7 @@ final class MysqlContents implements Contents {
 
     private Set<String> rounded() throws IOException {
         return Tables.clones(engine)
-                        && reader.run(session -> MariadbClone.lastingObstacle(instance, session))
+                        && reader.run(session -> MariadbClone.reasonForDumps(instance, session))
                                 .isPresent()
                 ? reader.run(FloatValues::rounded).stream()
                         .map(table -> TableNames.join(List.of(table.database(), table.name())))

@@ -99,7 +99,7 @@ final class Tables {
                             .formatted(names(tables)));
         }
         if (clones(engine)) {
-            Optional<String> obstacle = MariadbClone.lastingObstacle(instance, session);
+            Optional<String> obstacle = MariadbClone.reasonForDumps(instance, session);
             if (obstacle.isPresent()) {
                 for (String loss : MariadbDump.losses(session)) {
                     lines.add(

@@ -79,7 +79,7 @@ public final class Databases implements AutoCloseable {
      *
      * @param site gives the site's permission for a set, by its name
      * @param peers reaches the members on the other machines
-     * @param streams reaches them, and the servers of the other site, for clones
+     * @param streams reaches them for clones
      */
     public void attach(
             ClusterNode started,

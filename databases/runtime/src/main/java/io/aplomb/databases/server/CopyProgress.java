@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A thread that reports the size and the growth of a directory into which data is cloned. */
@@ -31,24 +30,14 @@ public final class CopyProgress implements AutoCloseable {
      */
     public static CopyProgress watch(
             String work, Path directory, long totalBytes, Consumer<String> progress) {
-        return watch(work, directory, () -> totalBytes, progress);
-    }
-
-    /** Like the other method, but asks for the estimate only once the first data has arrived. */
-    public static CopyProgress watch(
-            String work, Path directory, LongSupplier estimate, Consumer<String> progress) {
         progress.accept(work);
-        AtomicLong totalBytes = new AtomicLong(-1);
         long startMs = SystemClock.nowMs();
         AtomicLong shownBytes = new AtomicLong();
         Loop.Task report =
                 () -> {
                     long bytes = sizeBytes(directory);
                     if (bytes > 0 && shownBytes.getAndSet(bytes) != bytes) {
-                        if (totalBytes.get() < 0) {
-                            totalBytes.set(estimate.getAsLong());
-                        }
-                        progress.accept(describe(work, bytes, totalBytes.get(), startMs));
+                        progress.accept(describe(work, bytes, totalBytes, startMs));
                     }
                 };
         Loop loop =

@@ -58,8 +58,8 @@ public interface Environment {
     }
 
     /**
-     * Opens an authenticated stream to the {@link DatabaseServer#sendCopy} of a member, or of a
-     * server at the other site. The caller must close it.
+     * Opens an authenticated stream to the {@link DatabaseServer#sendCopy} of a member. The caller
+     * must close it.
      */
     default Socket requestCopy(String node) throws IOException {
         throw new IOException("there is no connection to the daemon of " + node);

@@ -276,20 +276,16 @@ public final class Sites implements ForeignMachines, AutoCloseable {
     @Override
     public boolean mayOpen(String fingerprint, Call stream) {
         try {
-            return isPeer(fingerprint)
-                    && (stream.operation().equals(MemberClient.SEND_COPY.name())
-                            ? isShared(Item.Kind.DATABASE, stream.request(MemberClient.SEND_COPY))
-                            : isShared(
-                                    Item.Kind.DIRECTORY, stream.request(RsyncServer.RUN).mirror()));
+            return isPeer(fingerprint) && isShared(stream.request(RsyncServer.RUN).mirror());
         } catch (IOException invalid) {
             return false;
         }
     }
 
-    private boolean isShared(Item.Kind kind, String item) {
+    private boolean isShared(String directory) {
         return pairing().stream()
-                .flatMap(site -> site.configuration().names(kind).stream())
-                .anyMatch(name -> name.equals(item));
+                .flatMap(site -> site.configuration().names(Item.Kind.DIRECTORY).stream())
+                .anyMatch(name -> name.equals(directory));
     }
 
     @Override
@@ -455,7 +451,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
                     instanceof HostReply.Done) {
                 return channel.socket();
             }
-            throw new IOException("its site has not added the directory or the database");
+            throw new IOException("its site has not added the directory");
         } catch (IOException failed) {
             channel.close();
             throw failed;

@@ -3,7 +3,6 @@ package io.aplomb.sites.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException.Code;
 import io.aplomb.host.rpc.Operation;
@@ -159,7 +158,6 @@ final class SiteProtocolTest {
                                             new RsyncServer.RunRequest(
                                                     "files", 0, Optional.empty()))))
                     .isFalse();
-            assertThat(sites.mayOpen("aa", Call.of(MemberClient.SEND_COPY, "database"))).isFalse();
         }
     }
 
