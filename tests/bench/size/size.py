@@ -420,7 +420,10 @@ def logs():
         " while [ $(ls /srv/lab-backups/snapshots | wc -l) = $before ]; do sleep 0.1; done; done", primary)
     Run("aplomb backup set database archive-every=1m")
     run = measure(f"restore with {LOG_SNAPSHOTS} snapshots of the log", f"backup restore database --into node1:{COPY}")
-    print(f"  fetching the log has taken {phase_seconds(run, 'reading the log'):.0f} s")
+    if "reading the log" in run.text:
+        print(f"  fetching the log has taken {phase_seconds(run, 'reading the log'):.0f} s")
+    else:
+        print("  fetching the log has ended before a line of progress was due")
     remove_copies()
 
 
