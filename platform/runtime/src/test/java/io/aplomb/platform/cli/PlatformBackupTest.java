@@ -127,6 +127,7 @@ class PlatformBackupTest {
         try (PlatformBackup backup = open(backUp(original))) {
             backup.copyTo(
                     original.contents().main(),
+                    false,
                     Files.createDirectory(directory.resolve("copy")),
                     directory.resolve("copy.key"),
                     _ -> {});
@@ -139,7 +140,7 @@ class PlatformBackupTest {
             Source restored = backup.source(file.toString());
             assertThat(restored.compile(restored.contents().main()).artifacts())
                     .isEqualTo(original.compile(original.contents().main()).artifacts());
-            assertThat(backup.rebuild(restored.contents().main()).secrets())
+            assertThat(backup.rebuild(restored.contents().main(), false).secrets())
                     .containsExactly("mail");
         }
         assertThat(file).hasContent(FILE);
