@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -43,6 +44,13 @@ record StagingRefresh(LabPlatforms platforms) {
             try (PlatformBackup backup = lab.openBackup(command)) {
                 check(new Staging(source.contents(), backup.source().contents()), command);
                 asOfMs = backup.dataAsOfMs(site);
+                // The restore can take hours, so an unreachable or unsuitable target is found
+                // first.
+                if (dispatch.run(plan(invocation)) != 0) {
+                    throw new IOException(
+                            "the file cannot be applied to %s, so nothing was restored"
+                                    .formatted(site.name()));
+                }
                 lab.create(source.file(), parts);
                 lab.start(site.machines().keySet());
                 new RebuildRehearsal(platforms, LabDirectories.of(platforms.environment()))
@@ -57,11 +65,15 @@ record StagingRefresh(LabPlatforms platforms) {
                                     PlatformSpec.DATA + "=" + archive,
                                     PlatformSpec.LAB_DIRECTORY + "=" + lab.directory()));
             arguments.addAll(RebuildRehearsal.backupOptions(command, lab.directory()));
+            command.list(PlatformSpec.CONFIRM)
+                    .forEach(name -> arguments.add(PlatformSpec.CONFIRM + "=" + name));
+            platforms.out().println("Restoring and masking the data in a lab on this computer");
             if (platforms.runOn(lab.directory(), site.nodes().getFirst(), arguments) != 0) {
                 throw new IOException(
                         "the data was not masked, so %s is unchanged".formatted(site.name()));
             }
             lab.remove();
+            platforms.out().println("Sending the masked data to " + site.name());
             int code = dispatch.run(invocation.with(PlatformSpec.DATA + "=" + archive));
             Files.delete(archive);
             if (code == 0) {
@@ -71,6 +83,11 @@ record StagingRefresh(LabPlatforms platforms) {
             }
             return code;
         }
+    }
+
+    private static Invocation plan(Invocation refresh) {
+        return new Invocation(
+                List.of("plan", refresh.file()), Optional.empty(), refresh.lab(), Optional.empty());
     }
 
     private static void check(Staging staging, Arguments command) throws IOException {

@@ -149,8 +149,8 @@ final class TemporaryLab implements AutoCloseable {
         }
     }
 
-    /** Removes the lab. The name stays reserved. */
-    void remove() throws IOException {
+    /** Removes the lab. The name stays reserved. The shutdown hook may call this meanwhile. */
+    synchronized void remove() throws IOException {
         if (labs.isUp(name)) {
             platforms.out().println("Removing the lab");
             var _ = LabControlProtocol.ask(LabDirectories.socket(directory()), List.of("down"));

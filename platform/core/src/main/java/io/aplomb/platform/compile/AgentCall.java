@@ -300,8 +300,9 @@ record AgentCall(
                                         machines.getFirst(), task("release", line)));
     }
 
+    /** The failure of any command of the line must keep the data from leaving the lab. */
     Optional<Task> mask() {
-        return application.deployment().mask().map(line -> task("mask", line));
+        return application.deployment().mask().map(line -> task("mask", "set -e; " + line));
     }
 
     private Task task(String name, String line) {

@@ -6,6 +6,7 @@ import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Backups;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.storage.backup.Destination;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +74,9 @@ record RebuildSteps(Draft draft) {
             secrets.addAll(values.keySet());
             draft.changes.add(new Step.Import(destination, rebuild.targetMs()));
         }
+        if (rebuild.dataOnly()) {
+            secrets.addAll(replaceSecrets());
+        }
         restore(point(DataOperations.STATE_JOB).orElseThrow(), List.of());
         for (String machine : platform().entry().balancers()) {
             certificatePath()
@@ -86,6 +91,23 @@ record RebuildSteps(Draft draft) {
                                                     FileSteps.DATA_PLANE)));
         }
         return secrets;
+    }
+
+    /**
+     * Gives the applications' secrets random values, which the restore then keeps, and returns
+     * their names. A command could otherwise write a real one into the data. The restored databases
+     * need their passwords.
+     */
+    private Set<String> replaceSecrets() {
+        Set<String> names = new TreeSet<>(draft.desired.secrets());
+        for (Database database : platform().database().stream().toList()) {
+            names.remove(database.secret());
+            platform().otherDatabases().forEach(other -> names.remove(database.secret(other)));
+        }
+        names.stream()
+                .filter(name -> !draft.observed.secrets().contains(name))
+                .forEach(name -> draft.changes.add(new Step.GenerateSecret(name)));
+        return names;
     }
 
     /** Returns the path at which the balancers get their certificate from the backup. */

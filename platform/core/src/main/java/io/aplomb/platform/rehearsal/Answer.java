@@ -16,6 +16,15 @@ public record Answer(int status, String error, long fastestMs) {
         return status >= 200 && status < 400;
     }
 
+    /** Returns whether another has worked, and this fails, or redirects although that has not. */
+    boolean isBrokenSince(Answer earlier) {
+        return earlier.works() && (!works() || (redirects() && !earlier.redirects()));
+    }
+
+    boolean redirects() {
+        return works() && status >= 300;
+    }
+
     /** Returns whether this takes three times as long as another, and at least 100 ms longer. */
     public boolean isMuchSlowerThan(Answer earlier) {
         return works()

@@ -27,8 +27,14 @@ public record Measurements(
      * @param durationMs without the time in which it has waited for the rehearsal's checks
      * @param failure its error, or empty
      * @param confirmations the names that it has needed
+     * @param generatedSecrets the secrets that the backup lacks, and that have got random values
      */
-    public record Change(int steps, long durationMs, String failure, List<String> confirmations) {}
+    public record Change(
+            int steps,
+            long durationMs,
+            String failure,
+            List<String> confirmations,
+            List<String> generatedSecrets) {}
 
     /**
      * The run of an application's release command.

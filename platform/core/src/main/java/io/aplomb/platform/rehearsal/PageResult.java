@@ -27,7 +27,7 @@ public record PageResult(
     Optional<String> formerProblem() {
         // The drill's clients run during the first of these stages, so its time is not compared.
         return Stream.of(
-                        migrated.filter(answer -> before.works() && !answer.works()),
+                        migrated.filter(answer -> answer.isBrokenSince(before)),
                         rolledBack.filter(this::isWorse))
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -49,11 +49,11 @@ public record PageResult(
     }
 
     private boolean isWorse(Answer answer) {
-        return before.works() && (!answer.works() || answer.isMuchSlowerThan(before));
+        return answer.isBrokenSince(before) || answer.isMuchSlowerThan(before);
     }
 
     private String describe(Answer answer) {
-        return answer.works()
+        return answer.isMuchSlowerThan(before)
                 ? "%s (%d ms instead of %d)".formatted(path, answer.fastestMs(), before.fastestMs())
                 : "%s (%s)".formatted(path, answer.text());
     }

@@ -96,10 +96,7 @@ public record RehearsalReport(
 
     private static Check pages(List<PageResult> pages) {
         long working = working(pages);
-        long redirected =
-                pages.stream()
-                        .filter(page -> page.before().works() && page.before().status() >= 300)
-                        .count();
+        long redirected = pages.stream().filter(page -> page.before().redirects()).count();
         List<String> failing =
                 pages.stream()
                         .filter(page -> !page.before().works())
@@ -125,15 +122,20 @@ public record RehearsalReport(
                 change.confirmations().isEmpty()
                         ? ""
                         : "; it needs --confirm " + String.join(",", change.confirmations());
+        String secrets =
+                change.generatedSecrets().isEmpty()
+                        ? ""
+                        : ", with random values for " + list(change.generatedSecrets());
         return new Check(
                 "apply",
                 true,
                 change.steps() == 0
                         ? "no changes: the backup has this file and these releases"
-                        : "%d step(s) in %s%s"
+                        : "%d step(s) in %s%s%s"
                                 .formatted(
                                         change.steps(),
                                         seconds(change.durationMs()),
+                                        secrets,
                                         confirmations));
     }
 
@@ -186,6 +188,11 @@ public record RehearsalReport(
             texts.add(
                     "the former version cannot insert rows, since it gives no value to %s (add a default)"
                             .formatted(list(change.required())));
+        }
+        if (!change.possiblyRequired().isEmpty()) {
+            texts.add(
+                    "check that the former version always fills "
+                            + list(change.possiblyRequired()));
         }
         if (!change.removed().isEmpty()) {
             texts.add("removed " + list(change.removed()));

@@ -4,10 +4,13 @@ import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
+import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.Plan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The conditions under which a platform gets a copy of another's data. Immutable. */
 public record Staging(PlatformFile file, PlatformFile production) {
@@ -74,6 +77,16 @@ public record Staging(PlatformFile file, PlatformFile production) {
         return Optional.empty();
     }
 
+    /**
+     * An application that the file lacks may share a database or a directory with one that it has.
+     */
+    private boolean isCopiedWithoutItsCode(Application application) {
+        Platform staging = file.main();
+        return staging.application(application.name()).isEmpty()
+                && (!Collections.disjoint(application.databases(), staging.databases())
+                        || staging.files().flatMap(SharedFiles::owner).isPresent());
+    }
+
     /** Returns what the administrator must accept. */
     public List<Plan.Confirmation> confirmations() {
         Platform staging = file.main();
@@ -84,8 +97,13 @@ public record Staging(PlatformFile file, PlatformFile production) {
                         "the databases and the shared files of %s are replaced by a copy from %s"
                                 .formatted(staging.name(), production.main().name())));
         List<String> unmasked =
-                staging.applications().stream()
-                        .filter(application -> application.deployment().mask().isEmpty())
+                Stream.concat(
+                                staging.applications().stream()
+                                        .filter(
+                                                application ->
+                                                        application.deployment().mask().isEmpty()),
+                                production.main().applications().stream()
+                                        .filter(this::isCopiedWithoutItsCode))
                         .map(Application::name)
                         .toList();
         if (!unmasked.isEmpty()) {

@@ -14,7 +14,9 @@ class RehearsalReportTest {
     private static final Answer ERROR = new Answer(500, "", 10);
     private static final Answer MISSING = new Answer(404, "", 1);
     private static final List<Column> COLUMNS =
-            List.of(new Column("users", "id", true), new Column("users", "name", false));
+            List.of(
+                    new Column("users", "id", true, false),
+                    new Column("users", "name", false, false));
 
     private final List<PageResult> pages =
             new ArrayList<>(List.of(page("/", FAST, FAST, FAST, FAST)));
@@ -52,7 +54,8 @@ class RehearsalReportTest {
                 "shop",
                 new RehearsalReport.Restore(0, 1, 90_000, false),
                 new Measurements(
-                        new Measurements.Change(5, 20_000, failure, List.of("tls")),
+                        new Measurements.Change(
+                                5, 20_000, failure, List.of("tls"), List.of("bank")),
                         List.of(
                                 new Measurements.ReleaseCommand(
                                         "web",
@@ -87,7 +90,8 @@ class RehearsalReportTest {
     @Test
     void goodRelease_passes_andNamesItsConfirmations() {
         assertThat(failed()).isEmpty();
-        assertThat(report().text()).contains("has passed", "--confirm tls", "1.2 s for web");
+        assertThat(report().text())
+                .contains("has passed", "--confirm tls", "random values for bank", "1.2 s for web");
     }
 
     @Test
@@ -153,12 +157,36 @@ class RehearsalReportTest {
 
     @Test
     void schema_failsOnlyForARequiredColumnOfAFormerTable() {
-        columns = List.of(COLUMNS.getFirst(), new Column("groups", "id", true));
+        columns = List.of(COLUMNS.getFirst(), new Column("groups", "id", true, false));
         assertThat(failed()).isEmpty();
         assertThat(report().text()).contains("removed users.name");
 
-        columns = List.of(COLUMNS.getFirst(), new Column("users", "country", true));
+        columns = List.of(COLUMNS.getFirst(), new Column("users", "country", true, false));
         assertThat(failed()).containsExactly("schema");
+    }
+
+    @Test
+    void columnThatTheFormerVersionOrATriggerMayFill_isOnlyNamed() {
+        columns =
+                List.of(
+                        COLUMNS.getFirst(),
+                        new Column("users", "name", true, false),
+                        new Column("users", "country", true, true));
+
+        assertThat(failed()).isEmpty();
+        assertThat(report().text()).contains("always fills users.country, users.name\n");
+    }
+
+    @Test
+    void pageThatBeginsToRedirect_fails() {
+        Answer redirect = new Answer(302, "", 1);
+        pages.add(page("/private", redirect, redirect, redirect, redirect));
+        assertThat(failed()).isEmpty();
+
+        pages.add(page("/catalog", FAST, redirect, FAST, FAST));
+        pages.add(page("/search", FAST, FAST, redirect, FAST));
+        assertThat(failed()).containsExactly("former version", "new version");
+        assertThat(report().text()).contains("/catalog (status 302)", "/search (status 302)");
     }
 
     @Test
@@ -166,7 +194,7 @@ class RehearsalReportTest {
         failure = "first\nsecond";
         failedRequests = 1;
         watchFailure = "a\nb";
-        columns = List.of(new Column("users", "country", true));
+        columns = List.of(new Column("users", "country", true, false));
         for (int number = 0; number < 30; number++) {
             pages.add(page("/" + number, FAST, ERROR, ERROR, ERROR));
         }

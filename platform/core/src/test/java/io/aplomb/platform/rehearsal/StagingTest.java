@@ -47,6 +47,23 @@ class StagingTest {
     }
 
     @Test
+    void omittedApplication_needsConsentIfItsDatabaseIsCopied() {
+        String two =
+                PRODUCTION.replace(
+                        "./server}",
+                        "./server, database: my_shop}, admin: {on: n1, path: /admin, port: 9000, command: ./admin, database: %s}");
+        PlatformFile masked = read(EXTENDING + "applications: {web: {mask: ./mask}}");
+
+        assertThat(new Staging(masked, read(two.formatted("other"))).confirmations()).hasSize(1);
+        assertThat(
+                        new Staging(masked, read(two.formatted("my_shop")))
+                                .confirmations()
+                                .getLast()
+                                .consequence())
+                .contains("the real data of admin");
+    }
+
+    @Test
     void productionItself_isRefused() {
         assertThat(staging(PRODUCTION).obstacles())
                 .singleElement()

@@ -3,6 +3,7 @@ package io.aplomb.platform.cli;
 import io.aplomb.api.admin.ReplicaSetSpec;
 import io.aplomb.api.notify.NotificationFormatter;
 import io.aplomb.base.command.Arguments;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.SystemPrograms;
@@ -34,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -135,7 +137,11 @@ public final class PlatformBackup implements AutoCloseable {
         if (site.database().isPresent()) {
             RestorePoint database = point(DataOperations.DATABASE_JOB);
             String engine = ReplicaSetSpec.of(Database.SET, database.job().definition()).engine();
-            if (!engine.equals(site.database().get().engine().label())) {
+            Engine wanted = site.database().get().engine();
+            // One machine cannot run Galera, whose backups are those of a MariaDB server.
+            boolean isCopy =
+                    dataOnly && Engine.of(engine).map(Engine::ofCopy).equals(Optional.of(wanted));
+            if (!engine.equals(wanted.label()) && !isCopy) {
                 throw new IOException(
                         "the backup has a database of the engine %s; write that in the file"
                                 .formatted(engine));
@@ -188,9 +194,14 @@ public final class PlatformBackup implements AutoCloseable {
                                 repository.knownHosts()),
                         targetMs.orElse(0),
                         points(site, dataOnly),
-                        contents.secrets(state),
+                        secrets().keySet(),
                         contents.includedFile(state));
         return dataOnly ? whole.ofDataOnly() : whole;
+    }
+
+    /** Returns the values of the platform's secrets, by their names. */
+    Map<String, String> secrets() throws IOException, InterruptedException {
+        return contents.secrets(point(DataOperations.STATE_JOB).backup());
     }
 
     /** Returns the platform file of the backup. */

@@ -13,6 +13,7 @@ import io.aplomb.platform.rehearsal.run.Rehearsal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +44,8 @@ public record RehearsalCommand(List<String> named, Duration lockLimit, Optional<
         for (String page : named) {
             if (!FrequentPages.isValid(page)) {
                 throw new IOException(
-                        "'%s' is not a page; write a path, such as /search?q=a".formatted(page));
+                        "'%s' is not a page; write a path, such as /search?q=a, with %%2C for a comma"
+                                .formatted(page));
             } else if (site.applications().stream()
                     .noneMatch(each -> (page + "/").startsWith(each.routing().path() + "/"))) {
                 throw new IOException("no application has the page " + page);
@@ -52,6 +54,10 @@ public record RehearsalCommand(List<String> named, Duration lockLimit, Optional<
         Optional<Path> json = command.value(PlatformSpec.JSON).map(Path::of);
         if (json.isPresent()) {
             FileTransfer.checkWritable(json.get());
+            // A run that fails early must not leave the report of an earlier one.
+            if (Files.isRegularFile(json.get(), LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(json.get());
+            }
         }
         return new RehearsalCommand(
                 named, PlatformCommands.limit(command).orElse(LOCK_LIMIT), json);

@@ -45,6 +45,9 @@ import java.util.zip.ZipOutputStream;
  * the rows that the masking has replaced, whereas the server's files and logs do.
  */
 record StagingData(DaemonCluster cluster, Platform site, PrintStream out) {
+    /** The confirmation that accepts secrets in the archive. */
+    private static final String SECRETS = "secrets";
+
     private static final String PACK = "exec tar -C \"$1\" --exclude './.aplomb-*' -cf - .";
 
     private static final String UNPACK =
@@ -54,7 +57,9 @@ record StagingData(DaemonCluster cluster, Platform site, PrintStream out) {
     void export(Arguments command, Source source, Path archive)
             throws IOException, InterruptedException {
         Applier.Options options = new Applier.Options(_ -> true, List.of(), false, true);
+        Map<String, String> secrets;
         try (PlatformBackup backup = PlatformBackup.open(command, "refresh", out)) {
+            secrets = backup.secrets();
             new Applier(
                             cluster,
                             source,
@@ -63,25 +68,51 @@ record StagingData(DaemonCluster cluster, Platform site, PrintStream out) {
                             out::println)
                     .restoreMasked(backup.rebuild(site, true));
         }
+        List<String> findings = write(archive, secrets);
+        String warning =
+                "the masked data still has secrets of production: " + String.join("; ", findings);
+        if (!findings.isEmpty()
+                && !PlatformCommands.isConfirmed(
+                        command.list(PlatformSpec.CONFIRM), SECRETS, "Warning: " + warning + ".")) {
+            throw new IOException(
+                    "%s\n  remove them with 'mask', or add: --confirm %s"
+                            .formatted(warning, SECRETS));
+        }
+    }
+
+    /** Writes the archive, and returns which of some secrets each of its entries has. */
+    private List<String> write(Path archive, Map<String, String> secrets)
+            throws IOException, InterruptedException {
+        Map<String, SecretSearch> searches = new LinkedHashMap<>();
         try (ZipOutputStream zip =
                 new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(archive)))) {
             zip.setLevel(Deflater.BEST_SPEED);
             for (String database : site.databases()) {
                 out.println("Dumping the database " + database);
                 zip.putNextEntry(new ZipEntry(database + ".sql"));
+                SecretSearch search = new SecretSearch(zip, secrets);
+                searches.put("the database " + database, search);
                 try (TransferMeter meter = meter(0)) {
-                    SqlClient.of(login(database)).dumpTo(meter.counting(zip));
+                    SqlClient.of(login(database)).dumpTo(meter.counting(search));
                 }
             }
             for (Map.Entry<String, SharedDirectory> each : directories().entrySet()) {
                 out.println("Packing " + each.getValue().path());
                 zip.putNextEntry(new ZipEntry(each.getKey()));
+                SecretSearch search = new SecretSearch(zip, secrets);
+                searches.put(each.getValue().path(), search);
                 try (TransferMeter meter = meter(0)) {
                     each.getValue()
-                            .run(PACK, tar -> tar.getInputStream().transferTo(meter.counting(zip)));
+                            .run(
+                                    PACK,
+                                    tar -> tar.getInputStream().transferTo(meter.counting(search)));
                 }
             }
         }
+        return searches.entrySet().stream()
+                .filter(each -> !each.getValue().found().isEmpty())
+                .map(each -> String.join(", ", each.getValue().found()) + " in " + each.getKey())
+                .toList();
     }
 
     /** Replaces the platform's data, and restarts the applications, which may have cached some. */

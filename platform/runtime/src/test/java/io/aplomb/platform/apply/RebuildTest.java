@@ -143,13 +143,22 @@ class RebuildTest {
     @Test
     void copyForStaging_isMigratedAndMasked_andNoApplicationStarts() throws Exception {
         String yaml =
-                FakePlatform.FILE.replace("./server", "./server, release: ./migrate, mask: ./mask");
+                FakePlatform.FILE.replace(
+                        "./server",
+                        "./server, release: ./migrate, mask: ./mask, environment: {KEY: '{secret:bank}'}");
 
         applier(yaml).restoreMasked(backups(0, "").ofDataOnly());
 
+        // The restore of the state leaves the secrets that exist.
         assertThat(cluster.log)
+                .noneMatch(each -> each.endsWith("database-password"))
                 .containsSubsequence(
-                        "restore database", "restore files", "run web.release", "run web.mask");
+                        "secret set bank",
+                        "restore state",
+                        "restore database",
+                        "restore files",
+                        "run web.release",
+                        "run web.mask");
         assertThat(Instance.all(new Observer(cluster).cib())).isEmpty();
     }
 

@@ -20,7 +20,7 @@ class RunningStepsTest {
     private final List<Step> ended = new CopyOnWriteArrayList<>();
 
     /** Begins both uploads, neither of which goes on until the other has begun. */
-    private RunningSteps beginBoth(RunningSteps.Work work) throws Exception {
+    private RunningSteps beginBoth(Applier.StepWork work) throws Exception {
         Phaser both = new Phaser(2);
         RunningSteps running =
                 new RunningSteps(
@@ -51,7 +51,7 @@ class RunningStepsTest {
 
     @Test
     void failure_namesItsStep_onceTheOthersHaveEnded() throws Exception {
-        RunningSteps.Work work =
+        Applier.StepWork work =
                 step -> {
                     if (step.equals(FIRST)) {
                         throw new IOException("the disk is full");

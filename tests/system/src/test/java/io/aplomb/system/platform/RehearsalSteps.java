@@ -16,6 +16,9 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
     private static final String GUIDE = "docs/guides/rehearsal.md";
     private static final String PSQL = "psql $DATABASE_URL -Atc ";
 
+    /** The machines of an inner lab cannot see the directory in which the client has its labs. */
+    private static final String OWN_LABS = "export APLOMB_LABS=$PWD/in\n";
+
     void run() throws Exception {
         List<String> commands = DocumentedFile.examples(GUIDE, "sh");
         for (String language : List.of("sh", "yaml", "text")) {
@@ -26,7 +29,8 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
                 "payroll",
                 "echo logo >$FILES/logo; "
                         + PSQL
-                        + "\"CREATE TABLE users AS SELECT 7 AS id, 'real' AS email\"");
+                        + "\"CREATE TABLE users AS SELECT 7 AS id, 'real' AS email;"
+                        + " CREATE TABLE visits (id int) PARTITION BY HASH (id); CREATE MATERIALIZED VIEW totals AS SELECT 1\"");
         lab.must(lab.on("n1", "aplomb backup run files; aplomb backup run database"));
         lab.must(
                 lab.on(
@@ -43,17 +47,18 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
         Path file = platform.directory().resolve("platform.yaml");
         String original = Files.readString(file);
         String release =
-                "release: 'psql $DATABASE_URL -c \"ALTER TABLE users DROP email; SELECT pg_sleep(4)\"', ";
+                "release: 'psql $DATABASE_URL -c \"ALTER TABLE users DROP email\" -c \"LOCK visits IN EXCLUSIVE MODE;"
+                        + " REFRESH MATERIALIZED VIEW totals; SELECT pg_sleep(4)\"', ";
         Files.writeString(file, original.replace("port: 8082", release + "port: 8082"));
 
-        PlatformLab.Outcome outcome = lab.run(laptop.onLaptop(command + " </dev/null"));
+        PlatformLab.Outcome outcome = lab.run(laptop.onLaptop(OWN_LABS + command + " </dev/null"));
 
         Files.writeString(file, original);
         assertThat(outcome.exitCode()).isOne();
         assertThat(outcome.output().lines().filter(line -> line.startsWith("FAILED")))
                 .singleElement()
                 .asString()
-                .contains("writes to payroll.users were blocked for", "reads of payroll.users");
+                .contains("writes to payroll.visits were blocked for", "reads of payroll.totals");
         assertThat(outcome.output())
                 .contains(
                         "removed payroll.users.email",
@@ -76,7 +81,10 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
                 aplomb app run payroll --lab -- sh -c 'echo; cat $FILES/logo; %s "TABLE users"; echo $BANK_KEY'
                 """;
 
-        assertThat(lab.must(laptop.onLaptop(script.formatted(command, PSQL)) + " </dev/null"))
+        assertThat(
+                        lab.must(
+                                laptop.onLaptop(OWN_LABS + script.formatted(command, PSQL))
+                                        + " </dev/null"))
                 .contains("\nlogo\n7|7@example.org\n")
                 .doesNotContain(platform.as("payroll", "echo $BANK_KEY").strip());
     }

@@ -42,6 +42,7 @@ public final class Rehearsal {
     private final Desired former;
     private final Consumer<String> out;
     private final List<Measurements.ReleaseCommand> releaseCommands = new CopyOnWriteArrayList<>();
+    private final List<String> generatedSecrets = new CopyOnWriteArrayList<>();
     private final AtomicInteger steps = new AtomicInteger();
 
     /** The time for which the change has waited while the pages were checked. */
@@ -182,7 +183,8 @@ public final class Rehearsal {
                 steps.get(),
                 SystemClock.nowMs() - startMs - checksMs.get(),
                 failure,
-                confirmations);
+                confirmations,
+                List.copyOf(generatedSecrets));
     }
 
     private void print(String line) {
@@ -201,6 +203,9 @@ public final class Rehearsal {
     private void observe(Step step, Applier.StepWork work, PageChecks pages)
             throws IOException, InterruptedException {
         steps.incrementAndGet();
+        if (step instanceof Step.GenerateSecret secret) {
+            generatedSecrets.add(secret.name());
+        }
         if (!(step instanceof Step.Perform(PlatformOperation.RunRelease release))) {
             work.run(step);
             return;

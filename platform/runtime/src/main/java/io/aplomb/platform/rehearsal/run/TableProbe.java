@@ -22,13 +22,14 @@ final class TableProbe implements AutoCloseable {
     /** Migration tools lock their own tables on purpose, and no request needs those. */
     private static final Pattern OF_MIGRATION_TOOL =
             Pattern.compile(
-                    "(?i).*(migrations?(_lock|_versions?)?|databasechangelog(lock)?|schema_history|schema_version|alembic_version)");
+                    "(?i)((schema|django|knex|gorp|_prisma|_sqlx|__drizzle)_|pg)?migrations(_lock)?|(doctrine_)?migration_versions"
+                            + "|databasechangelog(lock)?|flyway_schema_history|(schema|alembic|goose_db)_version|SequelizeMeta|__EFMigrationsHistory");
 
     private static final String POSTGRESQL_COLUMNS =
             """
-            SELECT n.nspname, c.relname, c.relkind = 'r', a.attname,
-                a.attnotnull AND NOT a.atthasdef AND a.attidentity = '' AND t.typdefault IS NULL
-                AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 7 = 7)
+            SELECT n.nspname, c.relname, c.relkind <> 'v', c.relkind <> 'm', a.attname,
+                a.attnotnull AND NOT a.atthasdef AND a.attidentity = '' AND t.typdefault IS NULL,
+                EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND tgtype & 7 = 7)
             FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
                 JOIN pg_attribute a ON a.attrelid = c.oid JOIN pg_type t ON t.oid = a.atttypid
             WHERE c.relkind IN ('r', 'p', 'v', 'm') AND c.relpersistence <> 't' AND a.attnum > 0
@@ -38,10 +39,10 @@ final class TableProbe implements AutoCloseable {
     /** An ENUM has its first value as an implicit default. */
     private static final String MYSQL_COLUMNS =
             """
-            SELECT c.table_schema, c.table_name, t.table_type IN ('BASE TABLE', 'SYSTEM VERSIONED'), c.column_name,
+            SELECT c.table_schema, c.table_name, t.table_type IN ('BASE TABLE', 'SYSTEM VERSIONED'), TRUE, c.column_name,
                 t.table_type <> 'VIEW' AND c.is_nullable = 'NO' AND c.column_default IS NULL AND c.extra = ''
-                AND c.data_type <> 'enum' AND @@GLOBAL.sql_mode LIKE '%STRICT%'
-                AND c.table_name NOT IN (SELECT event_object_table FROM information_schema.triggers
+                AND c.data_type <> 'enum' AND @@GLOBAL.sql_mode LIKE '%STRICT%',
+                c.table_name IN (SELECT event_object_table FROM information_schema.triggers
                     WHERE trigger_schema = DATABASE() AND event_manipulation = 'INSERT' AND action_timing = 'BEFORE')
             FROM information_schema.columns c JOIN information_schema.tables t ON t.table_name = BINARY c.table_name
             WHERE c.table_schema = DATABASE() AND t.table_schema = DATABASE()
@@ -61,8 +62,9 @@ final class TableProbe implements AutoCloseable {
      *
      * @param name as users read it
      * @param quoted as a statement has it
+     * @param writable false for a materialized view
      */
-    record Table(String name, String quoted) {}
+    record Table(String name, String quoted, boolean writable) {}
 
     /** The tables that are worth watching, and the columns of all tables and views. */
     record Schema(List<Table> tables, List<SchemaChange.Column> columns) {}
@@ -101,13 +103,17 @@ final class TableProbe implements AutoCloseable {
                 Table table =
                         new Table(
                                 prefix + (usual ? name : schema + "." + name),
-                                quoted(schema) + "." + quoted(name));
+                                quoted(schema) + "." + quoted(name),
+                                rows.getBoolean(4));
                 if (rows.getBoolean(3) && !OF_MIGRATION_TOOL.matcher(name).matches()) {
                     tables.add(table);
                 }
                 columns.add(
                         new SchemaChange.Column(
-                                table.name(), rows.getString(4), rows.getBoolean(5)));
+                                table.name(),
+                                rows.getString(5),
+                                rows.getBoolean(6),
+                                rows.getBoolean(7)));
             }
         }
         return new Schema(tables.stream().distinct().toList(), columns);

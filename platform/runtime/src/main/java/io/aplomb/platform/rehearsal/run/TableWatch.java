@@ -106,10 +106,14 @@ final class TableWatch implements AutoCloseable {
     private void tryAll(TableProbe probe, List<TableProbe.Table> tables) throws SQLException {
         for (TableProbe.Table table : tables) {
             long startMs = SystemClock.nowMs();
-            boolean blocked = probe.blocksWrites(table);
+            boolean blocked = table.writable() && probe.blocksWrites(table);
             record(writes, table, blocked, startMs);
             startMs = SystemClock.nowMs();
-            record(reads, table, blocked && probe.blocksReads(table), startMs);
+            record(
+                    reads,
+                    table,
+                    (blocked || !table.writable()) && probe.blocksReads(table),
+                    startMs);
         }
     }
 

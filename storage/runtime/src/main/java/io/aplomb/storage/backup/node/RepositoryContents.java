@@ -103,8 +103,8 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
     }
 
     /** Returns the names of the secrets in a backup of the cluster. */
-    public Set<String> secrets(Backup cluster) throws IOException, InterruptedException {
-        return ClusterArchive.parse(restic.readText(cluster.snapshot())).secrets().keySet();
+    public Map<String, String> secrets(Backup cluster) throws IOException, InterruptedException {
+        return ClusterArchive.parse(restic.readText(cluster.snapshot())).secrets();
     }
 
     /** Returns the text of the file that a backup of the cluster includes; empty for none. */
