@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The copy of an application's keys, with their times to live, from one server to another that is
- * not its replica. Nothing may write to either meanwhile. No value is held in memory. Not
- * thread-safe.
+ * The copy of an application's keys, with their times to live, and of its functions, from one
+ * server to another that is not its replica. Nothing may write to either meanwhile. No value is
+ * held in memory. Not thread-safe.
  *
  * <p>The stream has, for each key, its database, its name, its time to live and the output of
- * {@code DUMP}.
+ * {@code DUMP}. It ends with the output of {@code FUNCTION DUMP}.
  */
 public record KeyTransfer(ValkeyConnection server) {
     /** The number of keys whose commands are sent before their replies are read. */
@@ -42,6 +42,8 @@ public record KeyTransfer(ValkeyConnection server) {
             } while (!cursor.equals("0"));
         }
         out.writeInt(END);
+        server.send("FUNCTION", "DUMP");
+        server.copyReply(out);
         out.flush();
     }
 
@@ -98,6 +100,10 @@ public record KeyTransfer(ValkeyConnection server) {
             }
         }
         readReplies(unanswered);
+        int lengthBytes = in.readInt();
+        server.call("FUNCTION", "FLUSH");
+        server.send(List.of("FUNCTION", "RESTORE"), in, lengthBytes);
+        readReplies(1);
     }
 
     private void readReplies(int count) throws IOException {

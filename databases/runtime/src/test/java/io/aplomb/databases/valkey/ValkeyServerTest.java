@@ -177,6 +177,11 @@ final class ValkeyServerTest {
         call("n1", "EVAL", "for i = 1, 500 do redis.call('SET', 'key' .. i, i) end", 0);
         call("n1", "SET", "expiring", "soon", "EX", 1000);
         call("n1", "SETRANGE", "large", 9 << 20, "end");
+        call(
+                "n1",
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=own\nredis.register_function('seven', function() return 7 end)");
         List<String> count = call("n1", "DBSIZE");
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         try (ValkeyConnection server = connect("n1", "first")) {
@@ -186,10 +191,12 @@ final class ValkeyServerTest {
             new KeyTransfer(server).clear();
             assertThat(call("n1", "DBSIZE")).containsExactly("0");
             call("n1", "SET", "former", "value");
+            call("n1", "FUNCTION", "FLUSH");
             new KeyTransfer(server).receive(new ByteArrayInputStream(stream.toByteArray()));
         }
 
         assertThat(call("n1", "DBSIZE")).isEqualTo(count);
+        assertThat(call("n1", "FCALL", "seven", 0)).containsExactly("7");
         assertThat(call("n1", "GETRANGE", "large", -3, -1)).containsExactly("end");
         assertThat(call("n1", "TTL", "key500")).containsExactly("-1");
         assertThat(Long.parseLong(call("n1", "TTL", "expiring").getFirst())).isBetween(1L, 1000L);

@@ -45,7 +45,9 @@ record DataSteps(Draft draft) {
         platform().files().ifPresent(this::confirmOtherAccounts);
         platform().files().filter(_ -> platform().isRecoverySite()).ifPresent(this::checkCopy);
         platform().files().ifPresent(this::directories);
-        platform().backups().flatMap(_ -> platform().files()).ifPresent(this::firstFile);
+        if (platform().backups().isPresent() && !platform().isRecoverySite()) {
+            platform().files().ifPresent(this::firstFile);
+        }
     }
 
     /**
@@ -177,7 +179,8 @@ record DataSteps(Draft draft) {
 
     /**
      * Plans the creation of a first file in the shared files. The first backup would fail on a new
-     * volume, because restic stores no empty directory.
+     * volume, because restic stores no empty directory. A recovery site gets the file with its
+     * copy, which must begin empty.
      */
     private void firstFile(SharedFiles files) {
         draft.perform(

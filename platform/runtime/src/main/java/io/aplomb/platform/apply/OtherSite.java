@@ -51,6 +51,11 @@ public record OtherSite(Cluster cluster, Consumer<String> out) {
         }
     }
 
+    /** Returns the name of the other site, if there is one and it does not answer. */
+    public Optional<String> silentSite() throws IOException {
+        return status().filter(SiteStatus::isPeerSilent).map(SiteStatus::peer);
+    }
+
     /** Records a change of what this site has applied, if it is linked. */
     void record(UnaryOperator<AppliedFile> change) throws IOException {
         if (status().isPresent()) {

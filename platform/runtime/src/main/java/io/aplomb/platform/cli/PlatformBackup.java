@@ -19,6 +19,7 @@ import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Location;
 import io.aplomb.storage.backup.RestorePoint;
+import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.node.RepositoryContents;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
@@ -85,7 +86,16 @@ public final class PlatformBackup implements AutoCloseable {
         out.println("Reading the backups in " + repository.location());
         ScratchDirectory work = ScratchDirectory.create(TEMPORARY, "aplomb-" + purpose);
         try {
-            return new PlatformBackup(work, repository, targetMs);
+            PlatformBackup backup = new PlatformBackup(work, repository, targetMs);
+            backup.contents.superseded().stream()
+                    .mapToLong(Snapshot::timeMs)
+                    .max()
+                    .ifPresent(
+                            lastMs ->
+                                    out.printf(
+                                            "Warning: two clusters have made these backups at the same time, until %s. Only those of the one that has taken over, or has run for longer, are used.%n",
+                                            JobReport.time(lastMs)));
+            return backup;
         } catch (IOException | InterruptedException | RuntimeException failed) {
             work.close();
             throw failed;

@@ -9,6 +9,7 @@ import io.aplomb.databases.model.Credential;
 import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.OtherSite;
 import io.aplomb.platform.apply.PasswordRotation;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.storage.backup.Destination;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -88,6 +90,13 @@ public record RotateCommand(Map<String, String> environment, PrintStream out, Pr
 
     private void changeKey(Cluster cluster, String destination)
             throws CommandFailure, IOException, InterruptedException {
+        Optional<String> silent = new OtherSite(cluster, out::println).silentSite();
+        if (silent.isPresent()) {
+            throw CommandFailure.because(
+                    "%s does not answer, and without the new key could make no backups after a takeover"
+                            .formatted(silent.get()),
+                    "  repeat the command when it answers, or first remove it from the platform file");
+        }
         out.println(
                 cluster.backups().changeKey(destination)
                         ? "The previous key of %s has been removed.".formatted(destination)

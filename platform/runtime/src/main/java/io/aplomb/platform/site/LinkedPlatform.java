@@ -1,6 +1,7 @@
 package io.aplomb.platform.site;
 
 import io.aplomb.base.RefusedException;
+import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.failover.Change;
@@ -62,6 +63,7 @@ final class LinkedPlatform implements SitePlatform {
     private final Supplier<Optional<SiteContext>> contexts;
     private final SiteValkey valkey = new SiteValkey();
     private volatile @Nullable Described described;
+    private volatile long preparedEpoch = -1;
 
     /** The report of one state. An idle cluster keeps its state for many reports. */
     private record Described(ClusterState state, Report report) {}
@@ -177,6 +179,25 @@ final class LinkedPlatform implements SitePlatform {
                         .toList()) {
             new SiteStore(context.node())
                     .commit(known -> known.with(known.configuration().with(item)));
+        }
+    }
+
+    /** The secrets and the database are copied separately, so only one may have a new password. */
+    @Override
+    public void prepareTakeover(long epoch) throws IOException, InterruptedException {
+        SiteContext context = applied().orElse(null);
+        if (context != null
+                && preparedEpoch != epoch
+                && SetStore.names(context.node().state()).contains(Database.SET)) {
+            try {
+                context.cluster().databases().resetPasswords(Database.SET);
+            } catch (CommandFailure failed) {
+                throw new IOException(
+                        "cannot give the databases the passwords of their secrets: "
+                                + failed.reason(),
+                        failed);
+            }
+            preparedEpoch = epoch;
         }
     }
 

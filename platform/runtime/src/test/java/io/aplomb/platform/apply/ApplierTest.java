@@ -745,7 +745,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
     void recoverySite_linksFirst_andThenDefinesInstancesThatDoNotStart() throws Exception {
         cluster = new FakeCluster("r1");
         cluster.active = false;
-        assertThat(apply(TWO_SITES))
+        assertThat(apply(EVERYTHING))
                 .containsExactly(
                         "form the cluster far of r1",
                         "close the internal ports to other hosts",
@@ -760,6 +760,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
 
         assertThat(plan.changes())
                 .map(Step::description)
+                .noneMatch(each -> each.startsWith("create the empty file"))
                 .containsSubsequence(
                         "copy the database on r1",
                         "add web-r1-8080",

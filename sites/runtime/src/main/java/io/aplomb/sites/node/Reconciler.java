@@ -51,6 +51,9 @@ final class Reconciler {
 
     /** Returns the problems. One item's problem does not hold up the others. */
     List<String> run() throws InterruptedException {
+        if (site.step() == Step.STARTING && !site.ticket().lossless()) {
+            attempt(() -> items.services().platform().prepareTakeover(site.ticket().epoch()));
+        }
         attempt(this::setTickets);
         if (site.step() == Step.FREEZING && site.progress().lossless()) {
             uncopiedTexts()

@@ -62,6 +62,12 @@ public interface SitePlatform {
     }
 
     /**
+     * Prepares the data of a site that starts after a takeover which may have lost writes. Each
+     * round of that step calls it.
+     */
+    default void prepareTakeover(long epoch) throws IOException, InterruptedException {}
+
+    /**
      * Returns why a site that is starting does not serve yet, as sentences.
      *
      * @param stopped the resources that follow the ticket, are enabled, and do not run

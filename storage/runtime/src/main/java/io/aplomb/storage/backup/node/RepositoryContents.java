@@ -6,6 +6,7 @@ import io.aplomb.storage.backup.CatalogCodec;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RestorePoint;
 import io.aplomb.storage.backup.Snapshot;
+import io.aplomb.storage.backup.Writers;
 import io.aplomb.storage.restic.Restic;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,11 +28,13 @@ import java.util.function.Consumer;
  * <p>Whoever can add a snapshot chooses its time and its tags, so nothing in a repository separates
  * an intruder's snapshots from the cluster's. Only the times of the files on its server do.
  *
- * @param snapshots all snapshots of the repository
+ * @param snapshots the snapshots of the repository, without the superseded ones
+ * @param superseded see {@link Writers#superseded}
  * @param jobs the newest description of each job, with the backups that only older ones list if the
  *     target needs them. An earlier job of the same name has a suffix.
  */
-public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<Job> jobs) {
+public record RepositoryContents(
+        Restic restic, List<Snapshot> snapshots, Set<Snapshot> superseded, List<Job> jobs) {
     /**
      * Lists a repository.
      *
@@ -40,7 +43,9 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
      */
     public static RepositoryContents read(Restic restic, String destination, OptionalLong targetMs)
             throws IOException, InterruptedException {
-        List<Snapshot> snapshots = restic.snapshots();
+        List<Snapshot> all = restic.snapshots();
+        Set<Snapshot> superseded = Writers.superseded(all);
+        List<Snapshot> snapshots = all.stream().filter(each -> !superseded.contains(each)).toList();
         Map<String, Job> byId = new LinkedHashMap<>();
         Set<String> names = new HashSet<>();
         for (Snapshot each : Snapshot.descriptions(snapshots)) {
@@ -60,7 +65,7 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
         for (Job job : byId.values()) {
             jobs.add(completed(restic, snapshots, job, targetMs.orElse(Long.MAX_VALUE)));
         }
-        return new RepositoryContents(restic, snapshots, List.copyOf(jobs));
+        return new RepositoryContents(restic, snapshots, superseded, List.copyOf(jobs));
     }
 
     /**
@@ -102,7 +107,7 @@ public record RepositoryContents(Restic restic, List<Snapshot> snapshots, List<J
                 .flatMap(each -> RestorePoint.of(each, snapshots, targetMs));
     }
 
-    /** Returns the names of the secrets in a backup of the cluster. */
+    /** Returns the secrets in a backup of the cluster, by their names. */
     public Map<String, String> secrets(Backup cluster) throws IOException, InterruptedException {
         return ClusterArchive.parse(restic.readText(cluster.snapshot())).secrets();
     }
