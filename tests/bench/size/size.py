@@ -468,7 +468,12 @@ def rebuild():
     back_up_database()
     Run("aplomb backup export-key >lab.key")
     reinstall("node1", "node2", "node3")
-    run = measure("rebuild", "rebuild --key lab.key --files-last --confirm rebuild")
+    with start("node2", "for _ in {1..600}; do sleep 10; (aplomb status || true) 2>&1 | grep 'shared files may be missing' && exit; done; exit 1") as watcher:
+        try:
+            run = measure("rebuild", "rebuild --key lab.key --files-last --confirm rebuild")
+            require(watcher.poll() == 0, "the status has not named the missing files")
+        finally:
+            watcher.terminate()
     served_s = next(at for at, line in run.lines if re.match(r"\[\d+/\d+] restore the shared files", line))
     print(f"  the site has served after {served_s:.0f} s; {SHARED_FILES / phase_seconds(run, 'placing the files'):.0f} files placed per second")
     require(int(sql("SELECT count(*) FROM bulk")) == TABLE_ROWS, "rows are missing")

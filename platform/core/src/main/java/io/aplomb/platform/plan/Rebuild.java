@@ -78,6 +78,11 @@ public record Rebuild(
                 .toList();
     }
 
+    /** Returns whether a journal has a rebuild that is running, or has been interrupted. */
+    public static boolean isUnfinished(Journal journal) {
+        return hasBegun(journal) && !hasEnded(journal);
+    }
+
     static boolean hasBegun(Journal journal) {
         return journal.find(PlatformOperation.Restore.key(DataOperations.STATE_JOB)).isPresent();
     }

@@ -50,7 +50,7 @@ record RebuildSteps(Draft draft) {
     Set<String> begin() {
         Journal journal = draft.observed.journal();
         if (draft.rebuild.isEmpty()) {
-            if (Rebuild.hasBegun(journal) && !Rebuild.hasEnded(journal)) {
+            if (Rebuild.isUnfinished(journal)) {
                 draft.obstacles.add("a rebuild has not ended; repeat aplomb rebuild");
             }
             return Set.of();

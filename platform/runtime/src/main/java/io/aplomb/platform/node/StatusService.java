@@ -17,6 +17,7 @@ import io.aplomb.platform.entry.EntryReports;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.ApplicationOverview;
 import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,6 +42,7 @@ public final class StatusService implements DaemonService {
     private static final long PAGE_LIFETIME_NS = 1_000_000_000;
 
     private final Lock scraping = new ReentrantLock();
+    private volatile @Nullable ClusterNode running;
 
     // The following fields are guarded by scraping.
     private String page = "";
@@ -129,7 +131,21 @@ public final class StatusService implements DaemonService {
 
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+        running = node;
         var _ = node.subscribeState(state -> listen(node, state, daemon));
+    }
+
+    /** The applications can serve before the shared files are restored. One node reports that. */
+    @Override
+    public List<String> problems() {
+        ClusterNode node = running;
+        if (node == null
+                || !node.self().equals(node.state().leader())
+                || !Rebuild.isUnfinished(PlatformService.journal(node.state()))) {
+            return List.of();
+        }
+        return List.of(
+                "the rebuild has not ended, so shared files may be missing, and no backup is made; if it is not running, repeat: aplomb rebuild");
     }
 
     /** Opens the port once a platform has been applied. Each commit repeats a failed attempt. */

@@ -141,7 +141,8 @@ class ApplicationSeparationTest {
                                         "mkdir new; cd new; aplomb rebuild --key ../key --confirm rebuild")))
                 .contains("Reading the backups in " + REPOSITORY, "Rebuilt separation in");
         assertThat(lab.must("aplomb status --lab || test $? = 1"))
-                .containsPattern("rebuild: +done");
+                .containsPattern("rebuild: +done")
+                .doesNotContain("has not ended");
         assertThat(
                         platform.as(
                                 "payroll",
