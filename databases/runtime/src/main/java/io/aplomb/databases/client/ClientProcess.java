@@ -50,12 +50,17 @@ final class ClientProcess implements AutoCloseable {
     static List<String> lines(ClientCommand command, String sql)
             throws IOException, InterruptedException {
         try (ClientProcess client = start(command)) {
-            client.feed(new ByteArrayInputStream(sql.getBytes(StandardCharsets.UTF_8)));
-            byte[] printed = client.output().readNBytes(MAX_OUTPUT_BYTES);
-            client.output().close();
-            client.requireSuccess();
-            return new String(printed, StandardCharsets.UTF_8).lines().toList();
+            return client.lines(sql);
         }
+    }
+
+    /** Gives the program some SQL as its whole input, and returns the lines that it prints. */
+    List<String> lines(String sql) throws IOException, InterruptedException {
+        feed(new ByteArrayInputStream(sql.getBytes(StandardCharsets.UTF_8)));
+        byte[] printed = output().readNBytes(MAX_OUTPUT_BYTES);
+        output().close();
+        requireSuccess();
+        return new String(printed, StandardCharsets.UTF_8).lines().toList();
     }
 
     private void readErrors() {

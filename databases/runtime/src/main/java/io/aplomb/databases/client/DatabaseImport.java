@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -216,44 +217,73 @@ public final class DatabaseImport {
 
     private DumpSummary load(ImportSource source, SqlClient staging, long totalBytes)
             throws IOException, InterruptedException {
-        AtomicReference<String> fullNode = new AtomicReference<>();
         try (DumpStream dump = open(source);
                 ClientProcess loader =
                         ClientProcess.start(staging.load(), ProcessBuilder.Redirect.DISCARD);
                 TransferMeter meter = new TransferMeter(totalBytes, this::indented)) {
-            Loop watch =
-                    new Loop("import-space", () -> watch(loader, fullNode), () -> WATCH_PAUSE_MS)
-                            .expectingOutages();
-            watch.start();
-            try {
-                DumpSummary summary = dump.copy(login.engine(), meter.counting(loader.input()));
-                loader.input().close();
-                loader.requireSuccess();
-                return summary;
-            } catch (IOException failed) {
-                if (fullNode.get() != null) {
-                    throw new IOException(
-                            "the import would fill the disk of %s; enlarge it"
-                                    .formatted(fullNode.get()),
-                            failed);
-                }
-                throw loader.cause(failed);
-            } finally {
-                watch.stop();
-            }
+            return watched(
+                    loader,
+                    () -> {
+                        DumpSummary summary =
+                                dump.copy(login.engine(), meter.counting(loader.input()));
+                        loader.input().close();
+                        loader.requireSuccess();
+                        return summary;
+                    });
         }
     }
 
-    /** Ends the load before it fills a disk, since the space that it needs was only estimated. */
-    private void watch(ClientProcess loader, AtomicReference<String> fullNode)
+    private interface ClientWork<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Does some work with a client of the staged database, and kills that at an {@link #obstacle}.
+     */
+    private <T> T watched(ClientProcess process, ClientWork<T> work)
             throws IOException, InterruptedException {
+        AtomicReference<String> found = new AtomicReference<>();
+        Loop watch =
+                new Loop(
+                                "import-watch",
+                                () ->
+                                        obstacle()
+                                                .ifPresent(
+                                                        text -> {
+                                                            found.set(text);
+                                                            process.close();
+                                                        }),
+                                () -> WATCH_PAUSE_MS)
+                        .expectingOutages();
+        watch.start();
         try {
-            for (Map.Entry<String, Long> each : access.roomBytes(login.set()).entrySet()) {
-                if (each.getValue() < RESERVE_BYTES) {
-                    fullNode.set(each.getKey());
-                    loader.close();
-                }
+            return work.run();
+        } catch (IOException failed) {
+            throw found.get() == null
+                    ? process.cause(failed)
+                    : new IOException(found.get(), failed);
+        } finally {
+            watch.stop();
+        }
+    }
+
+    /**
+     * Returns why the import must end. A client would wait for ever for a machine that has lost its
+     * power, and the space that the data needs was only estimated.
+     */
+    private Optional<String> obstacle() throws IOException, InterruptedException {
+        try {
+            Login present = access.login(login.set(), login.database(), DatabaseAccess.Use.WRITE);
+            if (present.server().epoch() != login.server().epoch()) {
+                return Optional.of("the primary has changed; repeat the import");
             }
+            return access.roomBytes(login.set()).entrySet().stream()
+                    .filter(each -> each.getValue() < RESERVE_BYTES)
+                    .map(
+                            each ->
+                                    "the import would fill the disk of %s; enlarge it"
+                                            .formatted(each.getKey()))
+                    .findFirst();
         } catch (CommandFailure failed) {
             throw new IOException(failed.reason(), failed);
         }
@@ -263,7 +293,10 @@ public final class DatabaseImport {
             throws IOException, InterruptedException {
         report.accept("Counting the rows.");
         List<String> tables = List.copyOf(dump.rows().keySet());
-        List<String> counts = ClientProcess.lines(staging.load(), staging.countRows(tables));
+        List<String> counts;
+        try (ClientProcess counter = ClientProcess.start(staging.load())) {
+            counts = watched(counter, () -> counter.lines(staging.countRows(tables)));
+        }
         if (counts.size() != tables.size()) {
             throw new IOException(
                     "the server has counted %d of %d tables"

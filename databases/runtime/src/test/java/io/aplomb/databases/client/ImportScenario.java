@@ -183,12 +183,13 @@ final class ImportScenario {
                                 : "DELETE FROM app.former;\n"),
                 YES,
                 postgresql ? "pg_execute_server_program" : "denied");
+        String hanging = dump + (postgresql ? "SELECT pg_sleep(600);\n" : "DO SLEEP(600);\n");
         access.roomDuringBytes = 0;
-        assertFails(
-                dump + (postgresql ? "SELECT pg_sleep(600);\n" : "DO SLEEP(600);\n"),
-                YES,
-                "would fill the disk of n2");
+        assertFails(hanging, YES, "would fill the disk of n2");
         access.roomDuringBytes = Long.MAX_VALUE;
+        access.failsOver = true;
+        assertFails(hanging, YES, "the primary has changed");
+        access.failsOver = false;
     }
 
     private void checkPostgresql(String dump) throws Exception {

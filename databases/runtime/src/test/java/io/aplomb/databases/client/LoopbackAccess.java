@@ -18,6 +18,11 @@ final class LoopbackAccess implements DatabaseAccess {
     /** The room that is found while the dump is loaded. */
     volatile long roomDuringBytes = Long.MAX_VALUE;
 
+    /** Whether the set has an election while the dump is loaded. */
+    volatile boolean failsOver;
+
+    private volatile boolean hasFailedOver;
+
     private final LoopbackSet set;
 
     LoopbackAccess(LoopbackSet set) {
@@ -30,7 +35,17 @@ final class LoopbackAccess implements DatabaseAccess {
 
     @Override
     public Login login(String name, String database, Use use) {
-        return new Login(name, set.login().server(), database, database, "secret");
+        Login.Server first = set.login().server();
+        Login.Server server =
+                hasFailedOver
+                        ? new Login.Server(
+                                "n2",
+                                first.address(),
+                                first.port(),
+                                first.epoch() + 1,
+                                first.programs())
+                        : first;
+        return new Login(name, server, database, database, "secret");
     }
 
     @Override
@@ -48,6 +63,7 @@ final class LoopbackAccess implements DatabaseAccess {
 
     @Override
     public Login prepareImport(Login login, Map<String, String> extensions) throws IOException {
+        hasFailedOver = failsOver;
         return login.forImport(set.primary().importTarget().prepare(owned(login), extensions));
     }
 
@@ -58,6 +74,7 @@ final class LoopbackAccess implements DatabaseAccess {
 
     @Override
     public void discardImport(String name) throws IOException {
+        hasFailedOver = false;
         set.primary().importTarget().discard();
     }
 

@@ -32,10 +32,11 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
                         + "\"CREATE TABLE users AS SELECT 7 AS id, 'real' AS email;"
                         + " CREATE TABLE visits (id int) PARTITION BY HASH (id); CREATE MATERIALIZED VIEW totals AS SELECT 1\"");
         lab.must(lab.on("n1", "aplomb backup run files; aplomb backup run database"));
+        // The inner labs would inherit the client's markers of the parts that this lab keeps.
         lab.must(
                 lab.on(
                         "client",
-                        "mkdir /srv/lab-backups; mount --bind $SHARED_DISK/backups /srv/lab-backups"));
+                        "rm -f /etc/lab/keep-*; mkdir /srv/lab-backups; mount --bind $SHARED_DISK/backups /srv/lab-backups"));
         LaptopSteps laptop = new LaptopSteps(lab, platform.directory());
         lab.must(laptop.onLaptop(commands.get(0)));
         checkRehearsal(laptop, commands.get(1));
@@ -49,7 +50,10 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
         String release =
                 "release: 'psql $DATABASE_URL -c \"ALTER TABLE users DROP email\" -c \"LOCK visits IN EXCLUSIVE MODE;"
                         + " REFRESH MATERIALIZED VIEW totals; SELECT pg_sleep(4)\"', ";
-        Files.writeString(file, original.replace("port: 8082", release + "port: 8082"));
+        Files.writeString(
+                file,
+                original.replace("port: 8082", release + "port: 8082")
+                        .replace("{BANK_KEY", "{NEW: one, BANK_KEY"));
 
         PlatformLab.Outcome outcome = lab.run(laptop.onLaptop(OWN_LABS + command + " </dev/null"));
 
