@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /** A stream that notes which secrets pass through it as plain text. Not thread-safe. */
 final class SecretSearch extends FilterOutputStream {
-    /** A shorter value would be found by chance. */
+    /** A shorter value could occur in any data. */
     private static final int MIN_LENGTH = 8;
 
     private final List<Map.Entry<String, String>> secrets;

@@ -79,12 +79,18 @@ class ApplicationSeparationTest {
 
     @Test
     @Order(3)
-    void backups_serveForARehearsalAndForStaging() throws Exception {
-        new RehearsalSteps(lab, platform).run();
+    void rehearsal_reportsLocksAndARemovedColumn() throws Exception {
+        new RehearsalSteps(lab, platform).rehearse();
     }
 
     @Test
     @Order(4)
+    void refresh_givesStagingMaskedData() throws Exception {
+        new RehearsalSteps(lab, platform).refresh();
+    }
+
+    @Test
+    @Order(5)
     void maintain_runsItsCommandOnEachMachine() throws Exception {
         String maintain = "aplomb maintain -- sh -c \"hostname >>$PWD/patched\"";
         assertThat(lab.must(lab.on("n1", maintain))).contains("Maintained 3 machines");
@@ -101,7 +107,7 @@ class ApplicationSeparationTest {
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void allMachinesLost_rebuildRestoresTheDatabaseTheFilesAndTheSecrets() throws Exception {
         platform.as(
                 "payroll",
@@ -152,14 +158,14 @@ class ApplicationSeparationTest {
     }
 
     @Test
-    @Order(6)
+    @Order(7)
     void passwordChangedByHand_isReportedByDbStatus() throws Exception {
         platform.checkChangedPassword(PSQL, "ALTER ROLE payroll PASSWORD 'other'");
     }
 
     /** This test is the last, because it stops an instance. */
     @Test
-    @Order(6)
+    @Order(7)
     void intruder_cannotTakeTheFreePortOfAnotherProgram() throws Exception {
         checkPorts(platform);
     }

@@ -19,7 +19,7 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
     /** The machines of an inner lab cannot see the directory in which the client has its labs. */
     private static final String OWN_LABS = "export APLOMB_LABS=$PWD/in\n";
 
-    void run() throws Exception {
+    void rehearse() throws Exception {
         List<String> commands = DocumentedFile.examples(GUIDE, "sh");
         for (String language : List.of("sh", "yaml", "text")) {
             assertThat(DocumentedFile.examples("docs/fr/repetition.md", language))
@@ -40,7 +40,13 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
         LaptopSteps laptop = new LaptopSteps(lab, platform.directory());
         lab.must(laptop.onLaptop(commands.get(0)));
         checkRehearsal(laptop, commands.get(1));
-        checkRefresh(laptop, commands.get(2));
+    }
+
+    /** It uses the data and the key of {@link #rehearse}. */
+    void refresh() throws Exception {
+        checkRefresh(
+                new LaptopSteps(lab, platform.directory()),
+                DocumentedFile.examples(GUIDE, "sh").get(2));
         assertThat(platform.as("payroll", PSQL + "'TABLE users'")).isEqualTo("7|real\n");
     }
 
@@ -82,7 +88,7 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
                 set -e; trap 'aplomb lab down staging' EXIT
                 aplomb lab up staging.yaml --empty
                 %s --lab
-                aplomb app run payroll --lab -- sh -c 'echo; cat $FILES/logo; %s "TABLE users"; echo $BANK_KEY'
+                aplomb app run payroll --file staging.yaml --lab -- sh -c 'echo; cat $FILES/logo; %s "TABLE users"; echo $BANK_KEY'
                 """;
 
         assertThat(
