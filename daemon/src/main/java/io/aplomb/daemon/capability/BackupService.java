@@ -16,6 +16,7 @@ import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.CatalogStore;
 import io.aplomb.storage.backup.node.NodeContext;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The backups, and {@code aplomb backup}. */
 record BackupService(Backups backups, Databases databases, Path configuration)
@@ -40,6 +41,11 @@ record BackupService(Backups backups, Databases databases, Path configuration)
     @Override
     public ClusterOverview addClusterStatus(ClusterOverview overview, ClusterNode node) {
         return overview.withBackups(new CatalogStore(node).statuses());
+    }
+
+    @Override
+    public List<String> problems() {
+        return backups.unfinishedRestores();
     }
 
     @Override

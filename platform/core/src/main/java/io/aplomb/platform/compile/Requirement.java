@@ -221,6 +221,7 @@ public record Requirement(
 
         void backups(Platform platform, Backups backups) {
             install(platform.nodes(), "restic", "restic");
+            platform.database().ifPresent(each -> install(each.on(), "fuse3", "fusermount"));
             platform.files()
                     .ifPresent(_ -> install(platform.applicationMachines(), "rsync", "rsync"));
             if (backups.location().startsWith("sftp:")) {

@@ -107,7 +107,7 @@ public record SnapshotFiles(Restic restic, Path work) {
             return true;
         } catch (IOException failed) {
             LOG.warn(
-                    "the snapshots are read one by one, because restic mount has failed; it needs the package fuse3: {}",
+                    "the snapshots are read one by one, because restic mount has failed: {}",
                     failed.getMessage());
             for (Wanted file : files) {
                 Files.deleteIfExists(file.target());

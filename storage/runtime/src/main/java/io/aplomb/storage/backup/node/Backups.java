@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -92,6 +93,11 @@ public final class Backups implements AutoCloseable {
                 .on(BackupClient.INCLUDED_FILE, job -> includedFile(local(), job))
                 .onVoid(BackupClient.STOP_DATABASE, job -> stoppedEngine(local(), job).stop())
                 .on(BackupClient.REPLACE_DATA, request -> startReplacing(local(), request));
+    }
+
+    /** Describes the running restores over a source, with their time left. Does not block. */
+    public List<String> unfinishedRestores() {
+        return tasks.unfinishedRestores();
     }
 
     private Tasks tasks() throws IOException {

@@ -4,6 +4,7 @@ import io.aplomb.storage.restic.DamageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,6 +18,8 @@ final class Task {
     private final Request request;
     private final Thread thread;
     private volatile Supplier<String> progress = () -> "starting";
+    private final AtomicBoolean measuring = new AtomicBoolean();
+    private volatile String recentProgress = "starting";
     private volatile @Nullable TaskStatus outcome;
     private volatile long endedNs;
 
@@ -100,6 +103,7 @@ final class Task {
 
     /** Reports the start of a step whose progress is measured when somebody asks. */
     void step(String name, Supplier<String> measurement) {
+        recentProgress = name;
         progress =
                 () -> {
                     String measured = measurement.get();
@@ -111,6 +115,27 @@ final class Task {
         TaskStatus ended = outcome;
         return ended != null
                 ? ended
-                : new TaskStatus(id, request, TaskStatus.State.RUNNING, progress.get());
+                : new TaskStatus(id, request, TaskStatus.State.RUNNING, measure());
+    }
+
+    /** Returns the result of the last measurement, and starts the next. Does not block. */
+    String recentProgress() {
+        if (measuring.compareAndSet(false, true)) {
+            Thread.startVirtualThread(
+                    () -> {
+                        try {
+                            measure();
+                        } finally {
+                            measuring.set(false);
+                        }
+                    });
+        }
+        return recentProgress;
+    }
+
+    private String measure() {
+        String text = progress.get();
+        recentProgress = text;
+        return text;
     }
 }

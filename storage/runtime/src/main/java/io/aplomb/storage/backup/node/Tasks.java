@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.storage.backup.Run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,18 @@ final class Tasks {
 
     List<Task> running() {
         return byId.values().stream().filter(Task::isRunning).toList();
+    }
+
+    /** Returns a sentence for each restore over its source that is running. Does not block. */
+    List<String> unfinishedRestores() {
+        return running().stream()
+                .filter(task -> task.request().kind() == Run.Kind.RESTORE)
+                .filter(task -> task.request().directory().isEmpty())
+                .map(
+                        task ->
+                                "the restore of %s has not ended: %s"
+                                        .formatted(task.request().subject(), task.recentProgress()))
+                .toList();
     }
 
     void cancelAll() {
