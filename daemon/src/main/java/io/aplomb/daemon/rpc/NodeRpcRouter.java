@@ -88,7 +88,6 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     private final LocalStatusCache machine;
     private final InstantSource clock;
     private final Map<String, RemoteMachineStatus> remotes = new ConcurrentHashMap<>();
-    private final Switchovers switchovers;
     private final ConnectionPool<Destination, MachineConnection> direct =
             new ConnectionPool<>(this::directConnection, MAX_IDLE_CONNECTIONS, IDLE_LIMIT);
     private @Nullable PlatformSnapshot snapshot;
@@ -114,7 +113,7 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
         this.capabilities = capabilities;
         this.machine = new LocalStatusCache(self, settings.environment());
         this.clock = clock;
-        this.switchovers = new Switchovers(settings.state().socket());
+        Switchovers switchovers = new Switchovers(settings.state().socket());
         services.on(MachineReport.REQUEST, this::localReport)
                 .on(Switchovers.OPERATION, switchovers::handle)
                 .on(NodeClient.FORWARD, this::relay)
@@ -205,10 +204,6 @@ public final class NodeRpcRouter implements Transport, Peers, MachineStreams, Au
     /** Runs a pcs command in this daemon, on behalf of a user. */
     BufferingCaller.CommandResult runPcsLocally(List<String> arguments, String author)
             throws IOException {
-        NodeClient.PcsCommand request = new NodeClient.PcsCommand(arguments, author);
-        if (Switchovers.isFromRc1(request)) {
-            return switchovers.handleRc1(request);
-        }
         List<String> command = new ArrayList<>(arguments);
         command.addFirst("pcs");
         return BufferingCaller.run(commands, command, Map.of("USER", author));

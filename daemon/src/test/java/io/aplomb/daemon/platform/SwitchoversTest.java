@@ -4,28 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.databases.failover.Change;
-import io.aplomb.host.control.BufferingCaller.CommandResult;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SwitchoversTest {
-    /** The arguments that release 1.0.0-rc1 sends and expects. */
-    private static final List<String> RC1 =
-            List.of(
-                    "db",
-                    "--call",
-                    "switchOver",
-                    "\"shop\"",
-                    "{\"target\":\"n2\",\"drainMs\":5000,\"cut\":false}");
-
     @TempDir private Path directory;
 
     private Switchovers switchovers;
@@ -67,34 +56,5 @@ class SwitchoversTest {
                 .isEqualTo(new ActionOutcome(true, "anna moves shop\nn2 is the primary of shop"));
         assertThat(Switchovers.request(node.local(), "n1", "shop", "n9", "anna"))
                 .isEqualTo(new ActionOutcome(false, "no such replica"));
-    }
-
-    @Test
-    void request_toANodeOfRc1_usesItsFormat() throws IOException {
-        Operations node =
-                new Operations()
-                        .on(
-                                NodeClient.RUN_PCS,
-                                command -> {
-                                    assertThat(command.arguments()).isEqualTo(RC1);
-                                    return new CommandResult(
-                                            0,
-                                            "\n{\"result\":\"\",\"failure\":[\"Error: busy\"]}\n",
-                                            "");
-                                });
-
-        assertThat(Switchovers.request(node.local(), "n1", "shop", "n2", "anna"))
-                .isEqualTo(new ActionOutcome(false, "busy"));
-    }
-
-    @Test
-    void request_fromRc1_isAnsweredInItsFormat() throws IOException {
-        NodeClient.PcsCommand command = new NodeClient.PcsCommand(RC1, "anna");
-
-        assertThat(Switchovers.isFromRc1(command)).isTrue();
-        assertThat(switchovers.handleRc1(command))
-                .isEqualTo(
-                        new CommandResult(
-                                0, "{\"result\":\"\",\"failure\":null}", "anna moves shop\n"));
     }
 }

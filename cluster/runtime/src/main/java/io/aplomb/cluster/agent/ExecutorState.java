@@ -11,7 +11,7 @@ import java.util.Set;
  * later version reads during an upgrade.
  *
  * @param held the resources that are or may be active, in start order
- * @param starts the {@link StartParameters}, which the file of an earlier build lacks
+ * @param starts the {@link StartParameters}
  * @param devices the requests that registered fence devices, which exist only in the daemon
  * @param processes the agent processes of the one-off operations in progress
  */
@@ -25,7 +25,7 @@ record ExecutorState(
 
     ExecutorState {
         held = List.copyOf(held);
-        starts = starts == null ? held.stream().map(Held::call).toList() : List.copyOf(starts);
+        starts = List.copyOf(starts);
         recurring = List.copyOf(recurring);
         devices = List.copyOf(devices);
         processes = List.copyOf(processes);

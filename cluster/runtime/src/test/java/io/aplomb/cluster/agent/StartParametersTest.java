@@ -95,17 +95,4 @@ class StartParametersTest {
 
         assertThat(log()).endsWith("stop old");
     }
-
-    @Test
-    void stop_afterTheDaemonOfAnEarlierBuild_getsTheParametersOfTheStart() throws Exception {
-        run("start", "old");
-        fixture.close();
-        Path state = fixture.paths().run().resolve("aplomb-executor.json");
-        Files.writeString(state, Files.readString(state).replace("\"starts\"", "\"unknown\""));
-
-        adopt();
-        run("stop", "new");
-
-        assertThat(log()).endsWith("stop old");
-    }
 }

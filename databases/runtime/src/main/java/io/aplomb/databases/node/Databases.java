@@ -262,7 +262,6 @@ public final class Databases implements AutoCloseable {
                         MemberClient.LOSSES,
                         set -> new MemberClient.Losses(member(set).handOverCheck().losses()))
                 .onVoid(MemberClient.CHECK_CLONE, set -> member(set).checkClone())
-                .onVoid(MemberClient.PREPARE, set -> member(set).prepareHandOver())
                 .on(
                         MemberClient.POLL_PREPARE,
                         request -> member(request.set()).pollPreparation(request.first()))

@@ -276,10 +276,6 @@ final class LocalMember {
         server.checkClone();
     }
 
-    void prepareHandOver() throws IOException, InterruptedException {
-        server.prepareHandOver();
-    }
-
     /**
      * See {@link HandOverPreparation#poll}. A caller's first request joins work that is running.
      */

@@ -13,7 +13,6 @@ import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
 import io.aplomb.databases.server.Upgrader;
 import io.aplomb.databases.verify.ContentRequest;
-import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
@@ -58,7 +57,6 @@ public record MemberClient(Transport transport, Transport pooled) {
             new Operation<>("databases.check-access", AccessRequest.class, Access.class);
     static final Operation<Bytes, Inspection> INSPECT =
             new Operation<>("databases.inspect", Bytes.class, Inspection.class);
-    static final Operation<String, Empty> PREPARE = Operation.of("databases.prepare", String.class);
     static final Operation<Prepare, String> POLL_PREPARE =
             new Operation<>("databases.poll-prepare", Prepare.class, String.class);
     static final Operation<String, Transactions> TRANSACTIONS =
@@ -208,16 +206,7 @@ public record MemberClient(Transport transport, Transport pooled) {
     /** Has the primary do the work that would otherwise prolong a switchover. */
     public void prepareHandOver(String node, String set, Consumer<String> progress)
             throws IOException, InterruptedException {
-        String text;
-        try {
-            text = transport.call(node, POLL_PREPARE, new Prepare(set, true));
-        } catch (CallFailedException failed) {
-            if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
-                throw failed;
-            }
-            transport.run(node, PREPARE, set); // release 1.0.0-rc1
-            return;
-        }
+        String text = transport.call(node, POLL_PREPARE, new Prepare(set, true));
         Poll poll = new Poll(PREPARE_LIMIT, 0);
         String shown = "";
         while (!text.isEmpty()) {

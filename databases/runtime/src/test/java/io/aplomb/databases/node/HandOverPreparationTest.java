@@ -3,13 +3,11 @@ package io.aplomb.databases.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class HandOverPreparationTest {
@@ -54,22 +52,5 @@ class HandOverPreparationTest {
 
         assertThatThrownBy(() -> client(preparation).prepareHandOver("n1", "db", _ -> {}))
                 .hasMessage("no space");
-    }
-
-    @Test
-    void primaryOfAnEarlierVersion_getsTheBlockingRequest() throws Exception {
-        AtomicInteger prepared = new AtomicInteger();
-        new MemberClient(
-                        (_, call) -> {
-                            if (!call.operation().equals("databases.prepare")) {
-                                throw new CallFailedException(
-                                        CallFailedException.Code.UNSUPPORTED, "unknown");
-                            }
-                            prepared.incrementAndGet();
-                            return "{}";
-                        })
-                .prepareHandOver("n1", "db", _ -> {});
-
-        assertThat(prepared).hasValue(1);
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to an {@link AdminServer}, which is opened when needed. It sends a request at most
- * once, and only after a used connection has passed a test: the server may have restarted, and one
- * of release 1.0.0-rc1 closes the connection after each call. Not thread-safe.
+ * once, and only after a used connection has passed a test: the server may have restarted. Not
+ * thread-safe.
  */
 final class LocalConnection implements Closeable {
     /** As many as {@code apply} has steps in progress. */

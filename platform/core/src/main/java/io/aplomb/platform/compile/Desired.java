@@ -199,16 +199,11 @@ public record Desired(
         return text.stripTrailing() + "\n\n" + MARKER;
     }
 
-    /** Returns a {@link #databaseRoute} as version 1.0.0-rc1 has written it. */
-    public static String formerRoute(String route) {
-        return route.replace(" secure\n", "\n");
-    }
-
     /** Appends the route, or puts it in the place of one that was generated with other options. */
     private static String withRoute(String text, Database database) {
         String route = BalancerText.databaseRoute(database);
-        String moving = BalancerText.databaseRoute(database, true);
-        return Stream.of(moving, formerRoute(moving), BalancerText.databaseRoute(database, false))
+        return Stream.of(true, false)
+                .map(moving -> BalancerText.databaseRoute(database, moving))
                 .filter(text::contains)
                 .findFirst()
                 .map(copied -> text.replace(copied, route))

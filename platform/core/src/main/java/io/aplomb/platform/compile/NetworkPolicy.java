@@ -89,19 +89,6 @@ public record NetworkPolicy(
     /** Returns the policy of a site. */
     public static NetworkPolicy of(Platform platform) {
         NetworkAccess access = platform.network();
-        Set<String> trusted = texts(access.trusted());
-        // As version 1.0.0-rc1 has defined it, this address is the source of its holder's packets.
-        // In the tunnel it is not, and there it must not admit a host that forges it.
-        List<String> holder =
-                platform.entry().address().v6()
-                        ? List.of(platform.entry().address().toString())
-                        : List.of();
-        List<InternalPort> direct = new ArrayList<>();
-        if (!access.encrypted()) {
-            trusted.addAll(holder);
-        } else if (!holder.isEmpty()) {
-            DIRECT_PORTS.forEach(port -> direct.add(port.admitting(holder)));
-        }
         Map<String, List<InternalPort>> ports = new HashMap<>();
         platform.machines()
                 .keySet()
@@ -109,8 +96,7 @@ public record NetworkPolicy(
                         machine ->
                                 ports.put(
                                         machine,
-                                        InternalPort.merge(
-                                                union(direct, serverPorts(platform, machine)))));
+                                        InternalPort.merge(serverPorts(platform, machine))));
         Set<String> fileServers =
                 new HashSet<>(platform.files().map(SharedFiles::on).orElse(List.of()));
         if (fileServers.size() == 2) {
@@ -120,7 +106,7 @@ public record NetworkPolicy(
                 access.firewall(),
                 access.encrypted() ? Encryption.ON : Encryption.OFF,
                 texts(platform.machines().values()),
-                trusted,
+                texts(access.trusted()),
                 ports,
                 fileServers);
     }

@@ -109,7 +109,7 @@ record Resources(Platform platform, LocalFiles files) {
     /**
      * Returns the constraint that prefers the machines whose balancer serves. Its score outweighs
      * the stickiness. It does not ban the others, because the address must precede a balancer that
-     * orders a certificate, and because a daemon of version 1.0.0-rc1 does not set the attribute.
+     * orders a certificate.
      */
     private static List<String> withBalancer() {
         return Script.split(

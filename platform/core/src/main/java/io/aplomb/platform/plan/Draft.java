@@ -130,12 +130,10 @@ final class Draft {
                                         CommandLines.settings(operation)));
                 return false;
             }
-            // A node of release 1.0.0-rc1 drops the owner from the journal, but keeps its secret.
             if (operation instanceof PlatformOperation.CreateDatabase next
                     && earlier instanceof PlatformOperation.CreateDatabase last
                     && done
-                    && !next.owner().equals(last.owner())
-                    && !next.secret().equals(last.secret())) {
+                    && !next.owner().equals(last.owner())) {
                 obstacles.add(
                         "the database %s belongs to %s, and cannot get the owner %s"
                                 .formatted(next.name(), last.owner(), next.owner()));

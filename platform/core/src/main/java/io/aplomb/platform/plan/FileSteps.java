@@ -61,17 +61,6 @@ final class FileSteps {
      */
     void routeToDatabase() {
         String route = desired.databaseRoute();
-        if (route.contains("pgsql-sessions secure")
-                && draft.observed.machines().keySet().stream()
-                        .map(machine -> current(machine, Desired.HAPROXY))
-                        .anyMatch(
-                                text ->
-                                        text.contains(Desired.MARKER)
-                                                && text.contains(Desired.formerRoute(route)))) {
-            draft.confirm(
-                    "scram",
-                    "the local port of the database then admits only users with the method scram-sha-256, as Aplomb creates them");
-        }
         configure(
                 Desired.HAPROXY,
                 desired.platform().applicationMachines(),
@@ -149,9 +138,7 @@ final class FileSteps {
         text = maintenance.appliedTo(text);
         String current = current(machine, file);
         String route = desired.databaseRoute();
-        if (!retired
-                && (current.contains(route) || current.contains(Desired.formerRoute(route)))
-                && !text.contains(route)) {
+        if (!retired && current.contains(route) && !text.contains(route)) {
             text = (text.isEmpty() ? Desired.MARKER : text) + route;
         }
         if (!retired) {

@@ -3,7 +3,6 @@ package io.aplomb.platform.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Diagnostics;
-import io.aplomb.base.net.InternalPort;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.Step;
@@ -56,16 +55,12 @@ class InternalPortsTest {
     }
 
     @Test
-    void entryAddress_withATunnel_isAdmittedOnlyToThePortsThatBypassIt() {
-        NetworkPolicy clear = NetworkPolicy.of(site(FILE + "network: {encrypt: false}\n"));
-        NetworkPolicy encrypted = NetworkPolicy.of(site(FILE + "network: {encrypt: true}\n"));
+    void entryAddress_isAdmittedToNoPort() {
+        NetworkPolicy policy = NetworkPolicy.of(site(FILE + "network: {encrypt: false}\n"));
 
-        assertThat(clear.senders()).contains("2001:db8::100");
-        assertThat(encrypted.senders()).doesNotContain("2001:db8::100");
-        assertThat(encrypted.portsOf("n1"))
-                .filteredOn(port -> port.senders().contains("2001:db8::100"))
-                .map(InternalPort::first)
-                .containsOnly(2224, 5405, 5406, 5407);
+        assertThat(policy.senders()).contains("2001:db8::2").doesNotContain("2001:db8::100");
+        assertThat(policy.portsOf("n1"))
+                .noneMatch(port -> port.senders().contains("2001:db8::100"));
     }
 
     private static Platform site(String text) {

@@ -166,7 +166,6 @@ public record Observer(Cluster cluster) {
                                     .formatted(machine, address, problem.get()));
                 }
             } catch (IOException failed) {
-                // A daemon of version 1.0.0-rc1 does not know the request.
                 LOG.warn(
                         "cannot examine the entry address on {}: {}", machine, failed.getMessage());
             }

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -125,10 +126,11 @@ public record PlatformCommands(
             Desired desired = compile(source, site);
             Observed observed =
                     offline ? Observed.nothing("") : new Observer(cluster()).observe(desired);
-            observed.machines().keySet().stream()
-                    .filter(machine -> !Backlog.isOffline(observed.snapshot(), machine))
-                    .sorted()
-                    .forEach(this::checkVersions);
+            for (String machine : new TreeSet<>(observed.machines().keySet())) {
+                if (!Backlog.isOffline(observed.snapshot(), machine)) {
+                    warnOfUntested(machine, cluster().machine(machine).untested(), err);
+                }
+            }
             Plan plan = Plan.of(desired, observed, isInLab());
             if (observed.snapshot().cluster() != null) {
                 Cluster cluster = cluster();
@@ -141,14 +143,6 @@ public record PlatformCommands(
             code = plan.obstacles().isEmpty() ? code : FAILED;
         }
         return code;
-    }
-
-    private void checkVersions(String machine) {
-        try {
-            warnOfUntested(machine, cluster().machine(machine).untested(), err);
-        } catch (IOException _) {
-            // A daemon of version 1.0.0-rc1 does not know the request.
-        }
     }
 
     static void warnOfUntested(String machine, List<String> software, PrintStream err) {

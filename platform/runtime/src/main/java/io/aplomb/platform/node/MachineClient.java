@@ -154,7 +154,7 @@ public record MachineClient(Transport transport, String machine) {
 
     record SecretFile(Path file, String text, List<String> readers) {}
 
-    /** A health check. Version 1.0.0-rc1 neither sends nor reads {@code behindTls}. */
+    /** A health check. */
     record Page(URI address, String host, boolean behindTls) {}
 
     record Problem(Optional<String> text) {}

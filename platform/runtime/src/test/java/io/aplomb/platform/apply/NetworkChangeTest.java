@@ -85,16 +85,4 @@ class NetworkChangeTest {
             assertThat(installed.get().contains("pgsql-sessions")).isEqualTo(moves);
         }
     }
-
-    @Test
-    void routeOfTheFirstRelease_changesItsLoginOnlyByName() throws Exception {
-        FakePlatform platform = new FakePlatform(directory, SMALL);
-        platform.cluster
-                .files
-                .values()
-                .forEach(own -> own.replaceAll((_, text) -> Desired.formerRoute(text)));
-        assertThatThrownBy(() -> platform.apply(SMALL)).hasMessageContaining("--confirm scram");
-        platform.confirmed.add("scram");
-        assertThat(platform.apply(SMALL)).containsExactly("update haproxy.cfg on n1, n2");
-    }
 }

@@ -48,10 +48,7 @@ public record BackupClient(Transport transport) {
         return transport.call(node, START, request);
     }
 
-    /**
-     * Like {@link #start}, for the restore of one path. It is an operation of its own, because
-     * version 1.0.0-rc1 would ignore the path and restore everything.
-     */
+    /** Like {@link #start}, for the restore of one path. */
     public String restorePath(String node, Request request, Path path) throws IOException {
         return transport.call(node, RESTORE_PATH, new RestorePath(request, path));
     }
