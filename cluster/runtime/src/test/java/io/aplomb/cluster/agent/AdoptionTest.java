@@ -202,7 +202,7 @@ class AdoptionTest {
     }
 
     @Test
-    void stateOfTheFirstVersion_isAdopted() throws Exception {
+    void stateOfThePreviousRelease_isAdopted() throws Exception {
         Files.writeString(
                 stateFile(),
                 """
@@ -211,6 +211,9 @@ class AdoptionTest {
                    "call": {"resource": "a", "operation": "promote", "timeoutMs": 9000,
                      "agent": {"standard": "ocf", "provider": "test", "type": "tool"},
                      "parameters": {}}}],
+                 "starts": [{"resource": "a", "operation": "start", "timeoutMs": 9000,
+                   "agent": {"standard": "ocf", "provider": "test", "type": "tool"},
+                   "parameters": {}}],
                  "recurring": [{"term": 3, "transition": 4, "step": 5, "resource": "a",
                    "agent": {"standard": "ocf", "provider": "test", "type": "tool"},
                    "operation": "monitor", "intervalMs": 60000, "timeoutMs": 9000,
