@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.aplomb</groupId>
         <artifactId>aplomb</artifactId>
-        <version>1.0.0-rc2</version>
+        <version>1.0.0-rc3</version>
     </parent>
 
     <artifactId>aplomb-app</artifactId>

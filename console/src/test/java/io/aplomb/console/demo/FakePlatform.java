@@ -122,7 +122,7 @@ public final class FakePlatform implements Platform {
                     new MachineStatus(
                             name,
                             true,
-                            "1.0.0-rc2",
+                            "1.0.0-rc3",
                             balancer ? 8 : 1,
                             Math.round(100 * (1.2 + Math.sin(atS / 20))) / 100.0,
                             16L << 30,
