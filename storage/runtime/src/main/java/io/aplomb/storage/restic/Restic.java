@@ -646,6 +646,9 @@ public final class Restic implements AutoCloseable {
                         .run(SHORT_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
             IOException failure = failure("restic", result.status(), result.errors());
+            if (LockedException.isCauseOf(result.errors())) {
+                throw new LockedException(String.valueOf(failure.getMessage()));
+            }
             throw suggestsDamage(command, result.status(), result.errors())
                     ? new DamageException(String.valueOf(failure.getMessage()))
                     : failure;
@@ -723,7 +726,12 @@ public final class Restic implements AutoCloseable {
                 boolean isRestic = command.contains(program);
                 String name = isRestic ? "restic" : i == 0 ? "the dump" : "the extraction";
                 String errors = tail("errors." + i);
-                problems.add(failure(name, statuses.get(i), errors).getMessage());
+                String problem =
+                        String.valueOf(failure(name, statuses.get(i), errors).getMessage());
+                if (isRestic && LockedException.isCauseOf(errors)) {
+                    throw new LockedException(problem);
+                }
+                problems.add(problem);
                 damage |= isRestic && suggestsDamage(command, statuses.get(i), errors);
             }
         }

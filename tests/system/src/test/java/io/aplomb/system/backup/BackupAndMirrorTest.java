@@ -33,6 +33,18 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupAndMirrorTest {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
+    /** restic holds an exclusive lock while it reads a new password. A cleaning may delay it. */
+    private static final String LEAVE_A_LOCK =
+            """
+            RESTIC_PASSWORD=$(printf %s "$1" | jq -r .password); export RESTIC_PASSWORD
+            mkfifo /run/password
+            for _ in $(seq 10); do
+              restic --no-cache -r /srv/vault key passwd --new-password-file /run/password &
+              timeout 10 sh -c 'exec 3>/run/password; kill -9 $0' $! && exit
+            done
+            exit 1
+            """;
+
     private ClusterLab lab;
     private LabMachine one;
 
@@ -40,6 +52,7 @@ class BackupAndMirrorTest {
     void form(@TempDir Path directory) throws Exception {
         RequiredTool.path("restic");
         RequiredTool.path("rsync");
+        RequiredTool.path("jq");
         lab =
                 ClusterLab.boot(
                         directory,
@@ -80,6 +93,7 @@ class BackupAndMirrorTest {
 
         refuseToChangeTheKey(one);
         repairDamage(one);
+        removeAnAbandonedLock(one);
 
         lab.pcs(one, "resource create later ocf:heartbeat:Dummy --disabled");
         assertThat(backup(one, "restore state --confirm cluster")).contains("is restored");
@@ -126,6 +140,13 @@ class BackupAndMirrorTest {
                         line -> assertThat(line).contains("verified"),
                         line -> assertThat(line).contains("failed: it depends on damaged data"),
                         line -> assertThat(line).contains("verified"));
+    }
+
+    /** No cleaning is due, because the cluster knows nothing of the process that has died. */
+    private static void removeAnAbandonedLock(LabMachine one) throws IOException {
+        String key = AdminSocket.of(one).ask("backup", "export-key", "vault").output();
+        one.runChecked("sh", "-c", LEAVE_A_LOCK, "sh", key);
+        assertThat(backup(one, "run files")).contains("is verified");
     }
 
     private static String backup(LabMachine machine, String arguments) throws IOException {

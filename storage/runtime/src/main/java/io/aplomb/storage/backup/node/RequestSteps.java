@@ -15,6 +15,7 @@ import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.DamageException;
 import io.aplomb.storage.restic.GuardedDirectory;
+import io.aplomb.storage.restic.LockedException;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.ScratchDirectory;
 import io.aplomb.storage.restic.Supplement;
@@ -43,7 +44,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
     /**
      * Carries out a request, and returns a description of the result. If it meets damaged data, the
      * repository is repaired and the request is repeated. A restore changes no repository, and
-     * neither does an imported job.
+     * neither does an imported job. A backup is also repeated after it has met an abandoned lock.
      */
     String perform(Request request) throws IOException, InterruptedException {
         if (request.kind() == Run.Kind.CLEAN || request.kind() == Run.Kind.RESTORE) {
@@ -66,7 +67,25 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 throw failed;
             }
             return execute(request);
+        } catch (LockedException locked) {
+            if (request.kind() != Run.Kind.BACKUP) {
+                throw locked;
+            }
+            removeAbandonedLocks(job);
+            return execute(request);
         }
+    }
+
+    /** A cleaning that was killed, as by the loss of all machines, leaves an exclusive lock. */
+    private void removeAbandonedLocks(Job job) throws IOException, InterruptedException {
+        runs.execute(
+                local,
+                task,
+                Request.of(Run.Kind.CLEAN, job.settings().destination()),
+                context -> {
+                    new Cleaning(context).removeAbandonedLocks();
+                    return "";
+                });
     }
 
     private String execute(Request request) throws IOException, InterruptedException {
