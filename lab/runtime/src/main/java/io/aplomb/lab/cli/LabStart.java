@@ -8,6 +8,7 @@ import io.aplomb.lab.topology.Topology;
 import io.aplomb.linux.Processes;
 import io.aplomb.platform.apply.Source;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -132,10 +133,17 @@ final class LabStart {
         return builder.start();
     }
 
-    /** Waits until a lab's directory has been removed. */
+    /** Waits until a lab's directory has been removed, for as long as that frees space. */
     static void awaitEnd(Path directory) throws IOException {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_LIMIT_S);
+        File parent = directory.resolveSibling(".").toFile();
+        long mostFreeBytes = -1;
+        long deadlineNs = 0;
         while (Files.exists(directory)) {
+            long freeBytes = parent.getFreeSpace();
+            if (freeBytes > mostFreeBytes) {
+                mostFreeBytes = freeBytes;
+                deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(END_LIMIT_S);
+            }
             if (System.nanoTime() > deadlineNs) {
                 throw new IOException("the lab does not stop; its directory is " + directory);
             }
