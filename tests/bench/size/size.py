@@ -384,7 +384,7 @@ def back_up_database():
 
 def backup():
     run = back_up_database()
-    storing = [index for index, (_, line) in enumerate(run.lines) if "storing" in line]
+    storing = [index for index, (_, line) in enumerate(run.lines) if "storing db:" in line]
     require(storing, "the backup has shown no progress")
     stored_s = run.lines[storing[-1] + 1][0]
     restic = "RESTIC_PASSWORD=benchmark restic --no-cache --quiet --repo=repository"
