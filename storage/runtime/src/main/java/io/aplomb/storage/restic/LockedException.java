@@ -10,7 +10,7 @@ public final class LockedException extends IOException {
         super(message);
     }
 
-    /** Returns whether restic's errors name a lock. Only version 0.17 has an exit code for it. */
+    /** Returns whether restic's errors name a lock. Before 0.17, it has no exit code for that. */
     static boolean isCauseOf(String errors) {
         return errors.contains("repository is already locked");
     }
