@@ -268,6 +268,8 @@ public final class Diagnosis {
                                     .formatted(timeoutS == 0 ? "for ever" : timeoutS + " s");
                     case Safety.FAVORITE_CHILD -> "diverged copies are discarded automatically";
                     case Safety.WRITE_BEHIND -> "fsync can succeed although a write has failed";
+                    case Safety.STAT_PREFETCH, Safety.OPEN_BEHIND ->
+                            "a file that another machine has just replaced may be unreadable";
                     case "cluster.quorum-type" -> "both sides of a partition accept writes";
                     default -> "a returning brick is not brought up to date";
                 };

@@ -35,6 +35,18 @@ public final class Safety {
      */
     static final String WRITE_BEHIND = "performance.write-behind";
 
+    /**
+     * The client's cache of attributes. When another machine has replaced a file, it answers the
+     * kernel's repeated lookup with the deleted file, so the open fails with ESTALE.
+     */
+    static final String STAT_PREFETCH = "performance.stat-prefetch";
+
+    /** The delay of an open until it is needed. The file may have been replaced by then. */
+    static final String OPEN_BEHIND = "performance.open-behind";
+
+    /** The caches of a client that Gluster turns on by default, and that cause errors. */
+    static final List<String> UNSAFE_CACHES = List.of(WRITE_BEHIND, STAT_PREFETCH, OPEN_BEHIND);
+
     private Safety() {}
 
     /** Returns the options that a volume lacks, with their safe values. */
@@ -53,8 +65,10 @@ public final class Safety {
         if (volume.replicas() > 1 && !volume.healsItself()) {
             missing.put("cluster.self-heal-daemon", "on");
         }
-        if (volume.isOn(WRITE_BEHIND, "on")) {
-            missing.put(WRITE_BEHIND, "off");
+        for (String cache : UNSAFE_CACHES) {
+            if (volume.isOn(cache, "on")) {
+                missing.put(cache, "off");
+            }
         }
         return missing;
     }

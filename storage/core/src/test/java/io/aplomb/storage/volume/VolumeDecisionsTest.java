@@ -31,7 +31,7 @@ class VolumeDecisionsTest {
 
     private static Volume volume(Map<String, String> options, Brick... bricks) {
         Map<String, String> all = new HashMap<>(Safety.TLS_OPTIONS);
-        all.put(Safety.WRITE_BEHIND, "off");
+        Safety.UNSAFE_CACHES.forEach(cache -> all.put(cache, "off"));
         all.putAll(options);
         Definition definition = new Definition("id", true, bricks.length, List.of(bricks), all);
         return new Volume("v", VolumeEngine.GLUSTER, 3, definition, Map.of("1", "a"), Map.of())

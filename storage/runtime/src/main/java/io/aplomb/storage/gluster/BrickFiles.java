@@ -78,6 +78,25 @@ public record BrickFiles(Path root) {
         return counts;
     }
 
+    /** Returns the paths of a directory's entries, without Gluster's own. */
+    public List<String> paths(String path, boolean onlyDirectories) throws IOException {
+        List<String> found = new ArrayList<>();
+        String prefix = path.equals("/") ? path : path + '/';
+        inDirectory(
+                path,
+                directory ->
+                        forEachEntry(
+                                directory,
+                                entry -> {
+                                    if (!onlyDirectories
+                                            || Files.isDirectory(entry, NOFOLLOW_LINKS)) {
+                                        found.add(prefix + entry.getFileName());
+                                    }
+                                }));
+        found.removeIf(each -> each.startsWith("/.glusterfs") || !isDecoded(each));
+        return found;
+    }
+
     /** Describes the changes to some directories that another brick has missed. */
     public BrickRepair.Request missedChanges(List<String> directories) throws IOException {
         List<BrickRepair.Name> deleted = new ArrayList<>();

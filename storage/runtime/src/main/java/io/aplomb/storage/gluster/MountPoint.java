@@ -7,6 +7,7 @@ import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.FixedPath;
 import io.aplomb.storage.program.Program;
+import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +24,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * A directory of this machine on which a volume is mounted. No method waits for the servers of the
- * mounted file system. Thread-safe.
+ * A directory of this machine on which a volume is mounted. Only {@link #lookUp} waits for the
+ * servers of the mounted file system. Thread-safe.
  */
 public record MountPoint(Path directory) {
     private static final String TYPE = "fuse.glusterfs";
@@ -70,6 +71,26 @@ public record MountPoint(Path directory) {
             }
         }
         return found;
+    }
+
+    /**
+     * Looks up paths of a volume through one of this machine's mounts, and returns false if there
+     * is none. It waits for the servers.
+     */
+    public static boolean lookUp(String volume, List<String> paths) throws IOException {
+        for (Map.Entry<String, String> mount : volumes().entrySet()) {
+            if (mount.getValue().equals(volume)) {
+                for (String path : paths) {
+                    byte[] name = path.getBytes(StandardCharsets.UTF_8);
+                    boolean _ =
+                            Files.exists(
+                                    RawNames.resolve(Path.of(mount.getKey()), name),
+                                    LinkOption.NOFOLLOW_LINKS);
+                }
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the client process that serves the mount. */

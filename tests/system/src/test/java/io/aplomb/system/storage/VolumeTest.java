@@ -33,6 +33,8 @@ class VolumeTest {
             assertThat(lab.sh("fs2", "cat %s/secret".formatted(BRICK)))
                     .contains(UnprivilegedUser.SECRET);
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
+            filesDeletedInABrickAreRestored(lab);
+            replacedFileIsReadOnTheOtherMachine(lab);
             FileChecker files = lab.startWriters();
             lab.awaitHealthy();
             hungMountIsReplacedAndPausedBrickIsNot(lab);
@@ -86,6 +88,28 @@ class VolumeTest {
         lab.volume("heal files");
         String contents = "cd %s/full; stat -c '%%N %%h' *; cat *".formatted(BRICK);
         assertThat(lab.sh("fs2", contents)).isEqualTo(lab.sh("fs1", contents)).contains("link");
+    }
+
+    private static void filesDeletedInABrickAreRestored(VolumeLab lab) throws Exception {
+        lab.sh(
+                "fs1",
+                "cd %s; for d in one two; do mkdir -p $d/sub; echo $d >$d/sub/file; done"
+                        .formatted(MOUNT));
+        lab.sh("fs1", "rm -r %s/one".formatted(BRICK));
+        lab.sh("fs2", "rm %s/two/sub/file".formatted(BRICK));
+
+        lab.volume("heal files");
+        for (String server : List.of("fs1", "fs2")) {
+            assertThat(lab.sh(server, "cd %s; cat one/sub/file two/sub/file".formatted(BRICK)))
+                    .isEqualTo("one\ntwo\n");
+        }
+    }
+
+    private static void replacedFileIsReadOnTheOtherMachine(VolumeLab lab) throws Exception {
+        for (int version = 0; version < 5; version++) {
+            lab.sh("fs1", "cd %s; echo %d >next; mv next settings".formatted(MOUNT, version));
+            assertThat(lab.sh("fs2", "cat %s/settings".formatted(MOUNT))).isEqualTo(version + "\n");
+        }
     }
 
     private static void hungMountIsReplacedAndPausedBrickIsNot(VolumeLab lab) throws Exception {

@@ -48,7 +48,29 @@ final class HealCommands {
             start(call, name);
         }
         awaitHealed(call, name);
+        if (restoreMissing(call, call.whole(name))) {
+            start(call, name);
+            awaitHealed(call, name);
+        }
         return call.finish(name);
+    }
+
+    /** Compares the bricks, and returns whether one lacked files of which Gluster had no record. */
+    private static boolean restoreMissing(VolumeCall call, Volume volume) throws IOException {
+        boolean found = false;
+        for (Brick brick : volume.definition().bricks()) {
+            if (!brick.arbiter() && volume.definition().replicas() > 1) {
+                call.progress(
+                        "comparing the brick on %s with the others".formatted(volume.node(brick)));
+                for (String directory : call.peers().compare(volume, brick)) {
+                    call.progress(
+                            "restoring the entries of %s that another brick lacked"
+                                    .formatted(directory));
+                    found = true;
+                }
+            }
+        }
+        return found;
     }
 
     /** Starts the heals. Gluster refuses until the self-heal daemons have joined a new glusterd. */

@@ -11,6 +11,7 @@ import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.GlusterTls;
+import io.aplomb.storage.gluster.MountPoint;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
@@ -83,6 +84,13 @@ public record ServerClient(Transport transport) {
             new Operation<>("volumes.repair", Repair.class, Integer.class);
     static final Operation<Empty, TlsFailure> TLS_FAILURE =
             new Operation<>("volumes.tls-failure", Empty.class, TlsFailure.class);
+
+    static final Operation<BrickName, String[]> COMPARE =
+            new Operation<>("volumes.compare", BrickName.class, String[].class);
+    static final Operation<VolumePaths, Boolean> LOOK_UP =
+            new Operation<>("volumes.look-up", VolumePaths.class, Boolean.class);
+
+    record VolumePaths(String volume, List<String> paths) {}
 
     record BrickDirectories(BrickName brick, List<String> directories) {}
 
@@ -211,6 +219,23 @@ public record ServerClient(Transport transport) {
                         COUNT_NAMES,
                         new BrickDirectories(new BrickName(volume, brick), directories))
                 .byDirectory();
+    }
+
+    /** Implements {@link BrickComparison#run} on a brick. A server of 1.0.0-rc2 finds nothing. */
+    public List<String> compare(Volume volume, Brick brick) throws IOException {
+        try {
+            return List.of(named().call(volume.node(brick), COMPARE, new BrickName(volume, brick)));
+        } catch (CallFailedException failed) {
+            if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
+                throw failed;
+            }
+            return List.of();
+        }
+    }
+
+    /** Implements {@link MountPoint#lookUp} on a node. */
+    boolean lookUp(String node, String volume, List<String> paths) throws IOException {
+        return named().call(node, LOOK_UP, new VolumePaths(volume, paths));
     }
 
     /** Implements {@link BrickRepair#run} on a brick. */

@@ -94,16 +94,31 @@ record ServerRequests(
                 .onVoid(
                         ServerClient.RELEASE_MOUNT_POINT,
                         path -> new MountPoint(path).protect(false))
-                .on(ServerClient.COUNT_NAMES, this::countNames)
-                .on(
-                        ServerClient.REPAIR,
-                        repair -> BrickRepair.run(files(repair.brick()), repair.request()))
                 .on(
                         ServerClient.TLS_FAILURE,
                         _ ->
                                 new ServerClient.TlsFailure(
                                         GlusterLog.GLUSTERD.tlsFailure(Instant.now())))
                 .onVoid(ServerClient.ERASE, name -> erase(name.volume(), brick(name)));
+        addRepairHandlers(operations);
+    }
+
+    private void addRepairHandlers(Operations operations) {
+        operations
+                .on(ServerClient.COUNT_NAMES, this::countNames)
+                .on(
+                        ServerClient.REPAIR,
+                        repair -> BrickRepair.run(files(repair.brick()), repair.request()))
+                .on(ServerClient.COMPARE, this::compare)
+                .on(ServerClient.LOOK_UP, it -> MountPoint.lookUp(it.volume(), it.paths()));
+    }
+
+    private String[] compare(ServerClient.BrickName name) throws IOException {
+        Supervisor supervisor = supervisors.get(name.volume());
+        if (supervisor == null) {
+            throw CallFailedException.unavailable("the volume is not supervised yet");
+        }
+        return supervisor.compare(brick(name)).toArray(String[]::new);
     }
 
     private static void refuse(Optional<String> reason) throws IOException {
