@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The periodic repair of what the daemon and the replicas need in order to log in to the local
- * server, and of the parameters that make commits durable. A configuration tool may replace
- * pg_hba.conf at any time. Not thread-safe.
+ * server, and of Aplomb's parameters. A configuration tool may replace pg_hba.conf at any time, and
+ * {@code ALTER SYSTEM RESET ALL} removes all parameters. Not thread-safe.
  */
 final class Access {
     private static final Logger LOG = LoggerFactory.getLogger(Access.class);
@@ -22,9 +22,9 @@ final class Access {
     /**
      * The daemon's session has its own synchronous_commit, so the last line in the files counts.
      */
-    private static final String IS_NOT_DURABLE =
+    private static final String IS_UNSAFE =
             """
-            current_setting('fsync') = 'off'
+            current_setting('fsync') = 'off' OR current_setting('ssl') = 'off'
             OR coalesce((SELECT setting !~* '^(on|true|yes|1|remote_apply)$' FROM pg_file_settings
                          WHERE lower(name) = 'synchronous_commit' ORDER BY seqno DESC LIMIT 1), false)
             """;
@@ -55,8 +55,10 @@ final class Access {
             instance.reload(); // somebody may have corrected the files without a reload
         }
         wasRefused = refused;
-        if (instance.session().holds(IS_NOT_DURABLE)) {
-            LOG.warn("{}: restoring fsync and synchronous_commit", environment.settings().name());
+        if (instance.lacksParameters() || instance.session().holds(IS_UNSAFE)) {
+            LOG.warn(
+                    "{}: restoring Aplomb's parameters in postgresql.auto.conf",
+                    environment.settings().name());
             instance.install(false);
         }
         if (instance.session().holds(LACKS_PRIVILEGE)) {

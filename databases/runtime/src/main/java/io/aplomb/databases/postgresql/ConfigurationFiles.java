@@ -113,6 +113,21 @@ final class ConfigurationFiles {
         return changed;
     }
 
+    /** Returns whether a parameter that {@link #install} writes is missing in its file. */
+    boolean lacksParameters() throws IOException, InterruptedException {
+        Set<String> present =
+                account.read(automatic)
+                        .lines()
+                        .map(ConfigurationFiles::name)
+                        .collect(Collectors.toSet());
+        return !present.containsAll(fixedParameters().keySet())
+                || !present.containsAll(administratorParameters().keySet());
+    }
+
+    private static String name(String line) {
+        return line.strip().split("[\\s=]", 2)[0];
+    }
+
     private Map<String, String> fixedParameters() {
         Settings settings = environment.settings();
         boolean all = settings.text(Option.LISTEN).equals("all");
@@ -258,17 +273,21 @@ final class ConfigurationFiles {
 
     /** Sets and resets the parameters that the set's settings name. */
     void setAdministratorParameters() throws IOException, InterruptedException {
-        Map<String, String> all = environment.settings().parameters();
-        Map<String, String> values = new TreeMap<>(all);
-        values.values().removeIf(String::isEmpty);
-        values.putIfAbsent("wal_receiver_timeout", "10s");
-        values.putIfAbsent("wal_sender_timeout", "10s");
-        Set<String> names = new HashSet<>(all.keySet());
+        Map<String, String> values = administratorParameters();
+        Set<String> names = new HashSet<>(environment.settings().parameters().keySet());
         names.addAll(values.keySet());
         if (!names.contains("shared_buffers") && exceedsMemory(account.read(automatic))) {
             names.add("shared_buffers");
         }
         replace(names, values);
+    }
+
+    private Map<String, String> administratorParameters() {
+        Map<String, String> values = new TreeMap<>(environment.settings().parameters());
+        values.values().removeIf(String::isEmpty);
+        values.putIfAbsent("wal_receiver_timeout", "10s");
+        values.putIfAbsent("wal_sender_timeout", "10s");
+        return values;
     }
 
     /**
@@ -290,7 +309,7 @@ final class ConfigurationFiles {
         String known = account.read(automatic);
         StringBuilder text = new StringBuilder();
         known.lines()
-                .filter(line -> !names.contains(line.strip().split("[\\s=]", 2)[0]))
+                .filter(line -> !names.contains(name(line)))
                 .forEach(line -> text.append(line).append('\n'));
         new TreeMap<>(parameters)
                 .forEach((name, value) -> text.append("%s = '%s'\n".formatted(name, value)));

@@ -163,6 +163,11 @@ final class Instance implements AutoCloseable {
         reload();
     }
 
+    /** Returns whether a parameter that {@link #install} writes has been removed. */
+    boolean lacksParameters() throws IOException, InterruptedException {
+        return files.lacksParameters();
+    }
+
     /** Raises parameters that the configuration files set lower. */
     void raise(Map<String, Integer> minimums) throws IOException, InterruptedException {
         Map<String, String> raised = new HashMap<>();

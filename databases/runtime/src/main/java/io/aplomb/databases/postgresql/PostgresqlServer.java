@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** A PostgreSQL server with streaming replication and quorum commit. */
 public final class PostgresqlServer implements DatabaseServer {
@@ -45,8 +44,6 @@ public final class PostgresqlServer implements DatabaseServer {
                    (SELECT coalesce(max(at_ms), 0) FROM aplomb.heartbeat),
                    EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
                    current_setting('synchronous_standby_names'),
-                   (SELECT string_agg(application_name, ',') FROM pg_stat_replication
-                    WHERE state IN ('streaming', 'catchup') AND usename = '%s'),
                    (SELECT string_agg(slot_name, ', ' ORDER BY slot_name) FROM pg_replication_slots
                     WHERE slot_type = 'logical'),
                    %s, current_setting('recovery_min_apply_delay') <> '0',
@@ -55,7 +52,7 @@ public final class PostgresqlServer implements DatabaseServer {
                                      pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
                             - pg_last_wal_replay_lsn(), 0)
             """
-                    .formatted(Session.REPLICATION, ParameterState.IS_PAUSED);
+                    .formatted(ParameterState.IS_PAUSED);
 
     private static final String ACTIVITY =
             """
@@ -236,25 +233,28 @@ public final class PostgresqlServer implements DatabaseServer {
         if (row.getFirst().equals("t")) {
             return replica(row, position, problem);
         }
-        if (problem.isEmpty() && !row.get(6).isEmpty()) {
-            problem = "a failover will lose the logical replication slots " + row.get(6);
+        if (problem.isEmpty() && !row.get(5).isEmpty()) {
+            problem = "a failover will lose the logical replication slots " + row.get(5);
         }
-        Set<String> attached = Set.copyOf(List.of(row.get(5).split(",", -1)));
+        Senders senders = Senders.read(instance.session());
         return new Observation.Primary(
-                position, SynchronousStandbys.parse(row.get(4)), attached, problem);
+                position,
+                SynchronousStandbys.parse(row.get(4)),
+                senders.attached(),
+                senders.problem().orElse(problem));
     }
 
     private Observation replica(List<String> row, Position position, String problem)
             throws IOException, InterruptedException {
         long lagMs = Math.max(0, System.currentTimeMillis() - position.lastWriteMs());
         boolean streaming = row.get(3).equals("t");
-        boolean paused = row.get(7).equals("t");
+        boolean paused = row.get(6).equals("t");
         if (paused
                 && new ParameterState(environment, instance).isPausedByLimit(instance.session())) {
             // The planner then attaches the standby again, which restarts it.
             return new Observation.Replica(position, false, lagMs, problem);
         }
-        if (row.get(8).equals("t") && environment.isPromotable()) {
+        if (row.get(7).equals("t") && environment.isPromotable()) {
             return new Observation.Replica(
                     position,
                     streaming,
@@ -267,7 +267,7 @@ public final class PostgresqlServer implements DatabaseServer {
                 backlog.isLong(
                                 environment.set(),
                                 position.sequence(),
-                                Lsn.parse(row.get(9)).value(),
+                                Lsn.parse(row.get(8)).value(),
                                 SystemClock.nowMs())
                         && streaming
                         && environment.isPromotable();

@@ -197,11 +197,9 @@ final class Primary {
         Lsn reached = new Lsn(0);
         Poll poll = new Poll(limit);
         do {
-            String text =
-                    session.text(
-                            "SELECT max(flush_lsn) FROM pg_stat_replication WHERE sync_priority > 0");
-            if (!text.isEmpty() && Lsn.parse(text).isAfter(reached)) {
-                reached = Lsn.parse(text);
+            Lsn flushed = Senders.read(session).flushed();
+            if (flushed.isAfter(reached)) {
+                reached = flushed;
                 poll = new Poll(limit);
             }
         } while (end.isAfter(reached) && poll.pause());
@@ -209,10 +207,8 @@ final class Primary {
     }
 
     Position handOver(Phase.SwitchingOver switchover) throws IOException, InterruptedException {
-        String target =
-                "EXISTS (SELECT FROM pg_stat_replication WHERE state = 'streaming' AND application_name = %s)"
-                        .formatted(Session.literal(switchover.target()));
-        if (!switchover.target().isEmpty() && !instance.session().holds(target)) {
+        if (!switchover.target().isEmpty()
+                && !Senders.read(instance.session()).isCurrent(switchover.target())) {
             throw new IOException(switchover.target() + " is not streaming");
         }
         drain(switchover);

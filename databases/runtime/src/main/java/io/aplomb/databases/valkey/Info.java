@@ -154,7 +154,19 @@ record Info(Map<String, String> fields) {
 
     /** Returns why the server refuses writes, or soon will. */
     Optional<String> problem() {
-        if (failsToPersist()) {
+        return isFailingRewrite()
+                ? Optional.of(
+                        "the server cannot rewrite its append-only file; see its log, and check its directory's owner and free space")
+                : obstacleToWrites();
+    }
+
+    private boolean isFailingRewrite() {
+        return failsToPersist() && !refusesWrites();
+    }
+
+    /** Like {@link #problem}, without those that no client notices. */
+    Optional<String> obstacleToWrites() {
+        if (refusesWrites()) {
             return Optional.of("the server cannot write its append-only file");
         }
         long usedBytes = number("used_memory") - number("mem_not_counted_for_evict");

@@ -41,6 +41,8 @@ final class Instance {
     /** The commands with which the running server was last configured. */
     private volatile List<List<String>> configured = List.of();
 
+    private volatile String knownPassword = "";
+
     Instance(Environment environment) throws IOException {
         this.environment = environment;
         this.installation = Installation.find(environment);
@@ -63,8 +65,19 @@ final class Instance {
         return installation.data().resolve("aplomb.sock");
     }
 
+    /** The server goes on running if somebody makes its directory unreadable. */
     String password() throws IOException {
-        return installation.account().read(installation.data().resolve(PASSWORD_FILE));
+        try {
+            String read = installation.account().read(installation.data().resolve(PASSWORD_FILE));
+            if (!read.isEmpty()) {
+                knownPassword = read;
+            }
+        } catch (IOException unreadable) {
+            if (knownPassword.isEmpty()) {
+                throw unreadable;
+            }
+        }
+        return knownPassword;
     }
 
     ValkeyConnection connect() throws IOException {

@@ -244,7 +244,7 @@ public final class ValkeyServer implements DatabaseServer {
                         database.user(),
                         environment.secret(database.secret()),
                         Instance.TIMEOUT)) {
-            return connection.info().problem();
+            return connection.info().obstacleToWrites();
         }
     }
 

@@ -18,6 +18,7 @@ import io.aplomb.databases.server.Account;
 import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.HandOverCheck;
+import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.RecoveredCopy;
 import io.aplomb.databases.verify.Comparisons;
 import io.aplomb.host.backup.BackupEngine;
@@ -36,10 +37,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -371,6 +374,54 @@ final class PostgresqlObstaclesTest {
         assertThatThrownBy(replica.server()::freeze).hasMessageContaining("more WAL");
         follow(Member.Request.NONE);
         assertThat(((Observation.Replica) replica.server().observe()).streaming()).isTrue();
+    }
+
+    @Test
+    void allParametersReset_areRestored() throws Exception {
+        primary.query("ALTER SYSTEM RESET ALL");
+        PostgresqlServer other = PostgresqlServer.open(primary.environment());
+        other.restoreAccess();
+        other.close();
+
+        assertThat(primary.data().resolve("postgresql.auto.conf"))
+                .content()
+                .contains("ssl = 'on'", "wal_log_hints = 'on'", "wal_sender_timeout = '10s'");
+    }
+
+    @Test
+    void anotherReaderUnderTheReplicasName_isReported_andDoesNotCountAsThatReplica()
+            throws Exception {
+        shell(primary, "mkdir ../copy");
+        List<String> command =
+                List.of(
+                        primary.instance().installation().program("pg_receivewal"),
+                        "--dbname=application_name=N2",
+                        "--host=" + primary.data().getParent(),
+                        "--port=" + set.settings().port(),
+                        "--synchronous",
+                        "--directory=" + primary.data().resolveSibling("copy"));
+        primary.server().setQuorum(new Quorum(Set.of("n2"), true));
+        Process reader = new ProcessBuilder(account.command(command)).start();
+        try {
+            awaitPrimary(it -> it.attached().isEmpty() && it.problem().contains("the name N2"));
+
+            replica.server().stop();
+            assertThat(primary.server().probe(Polling.LIMIT, Duration.ofSeconds(1)))
+                    .isEqualTo(Health.UNACKNOWLEDGED);
+        } finally {
+            reader.destroyForcibly().waitFor();
+            primary.server().setQuorum(Quorum.NONE);
+        }
+        follow(Member.Request.NONE);
+        awaitPrimary(it -> it.attached().contains("n2") && it.problem().isEmpty());
+    }
+
+    private void awaitPrimary(Predicate<Observation.Primary> condition) throws Exception {
+        DatabaseServer server = primary.server();
+        Polling.await(
+                "the state of the primary",
+                () -> server.observe() instanceof Observation.Primary it && condition.test(it),
+                () -> server.observe().toString());
     }
 
     @Test

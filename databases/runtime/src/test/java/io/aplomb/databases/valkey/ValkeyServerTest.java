@@ -446,6 +446,24 @@ final class ValkeyServerTest {
     }
 
     @Test
+    void directoryOfAnotherOwner_isReported_whileTheServerIsStillWatched() throws Exception {
+        Path data = directory.resolve("n1");
+        Object owner = Files.getAttribute(data, "unix:uid");
+        assertThat(first.observe()).isInstanceOf(Observation.Primary.class);
+        try (ValkeyConnection administrator = new Instance(nodes.get("n1")).connectSeparately()) {
+            Files.setAttribute(data, "unix:uid", 0);
+            assertThatThrownBy(() -> administrator.call("BGREWRITEAOF"))
+                    .isInstanceOf(IOException.class);
+
+            assertThat(((Observation.Primary) first.observe()).problem())
+                    .contains("cannot rewrite");
+            assertThat(first.checkAccess(OwnedDatabase.of(set.settings()).orElseThrow())).isEmpty();
+        } finally {
+            Files.setAttribute(data, "unix:uid", owner);
+        }
+    }
+
+    @Test
     void fullServer_evictsNothing_reportsIt_andStillSwitchesOver() throws Exception {
         call("n1", "SETRANGE", "large", 8 << 20, "x");
         set = set.with(set.settings().withParameters(Map.of("maxmemory", "4mb")));
