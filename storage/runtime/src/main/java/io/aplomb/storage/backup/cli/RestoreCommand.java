@@ -119,7 +119,10 @@ final class RestoreCommand {
     }
 
     private String restore(String node, String directory) throws CommandFailure, IOException {
-        archiveLatest();
+        // The time to restore may lie after the last regular copy of the log.
+        if (call.operand(1).isEmpty() && (timeMs == 0 || timeMs >= job.archive().untilMs())) {
+            archiveLatest();
+        }
         Request request =
                 new Request(Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory);
         String result = call.await(node, start(node, request));
@@ -130,16 +133,9 @@ final class RestoreCommand {
         return result;
     }
 
-    /**
-     * Archives the latest log if the restore may need it. The time to restore may lie after the
-     * last regular copy of the log.
-     */
     private void archiveLatest() throws IOException {
         Optional<String> primary = call.local().reader(source);
-        if (job.settings().archivesLog()
-                && primary.isPresent()
-                && call.operand(1).isEmpty()
-                && (timeMs == 0 || timeMs >= job.archive().untilMs())) {
+        if (job.settings().archivesLog() && primary.isPresent()) {
             try {
                 call.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
             } catch (CommandFailure failed) {
@@ -175,6 +171,9 @@ final class RestoreCommand {
         String primary = call.local().reader(source).orElse(nodes.getFirst());
         String result = restore(primary, "");
         if (new VolumeResources(call.local().node().state()).hasId(set + "-clone")) {
+            if (!job.settings().imported()) {
+                archiveLatest(); // so that another restore can undo this one
+            }
             call.progress("stopping " + set);
             resources.run("resource", "disable", set + "-clone", "--wait");
         }
