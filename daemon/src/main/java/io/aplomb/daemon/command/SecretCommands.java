@@ -131,7 +131,8 @@ final class SecretCommands {
                 typed.isPresent()
                         ? typed.get()
                         : new String(caller.readFile("-"), StandardCharsets.UTF_8)
-                                .replaceFirst("\r?\n\\z", "");
+                                // A key file needs its last line break.
+                                .replaceFirst("\\A(.*)\r?\n\\z", "$1");
         if (value.isEmpty() || value.length() > MAX_CHARS || value.indexOf('\0') >= 0) {
             throw CommandFailure.because(
                     "a secret is a text of 1 to %d characters".formatted(MAX_CHARS));

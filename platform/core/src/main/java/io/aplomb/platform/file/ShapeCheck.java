@@ -16,7 +16,8 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** The comparison of YAML nodes with their shapes. Not thread-safe. */
 record ShapeCheck(YamlReader yaml) {
-    private static final Shape.Text SCALAR = new Shape.Text(".*", "one line of text");
+    private static final Shape.Text SCALAR =
+            new Shape.Text(".*", "one line of text; keep a longer text in a secret");
 
     /**
      * Returns what is valid of a node.
@@ -56,7 +57,8 @@ record ShapeCheck(YamlReader yaml) {
         }
         String text = scalar.getValue();
         if (!valid.test(text)) {
-            yaml.error(node, "'%s' is not valid for %s".formatted(text, what), advice.apply(text));
+            String shown = text.replaceFirst("(?s)\\R.*", "...");
+            yaml.error(node, "'%s' is not valid for %s".formatted(shown, what), advice.apply(text));
             return Optional.empty();
         }
         return Optional.of(new Value(node, text, List.of(), Map.of(), Set.of()));
