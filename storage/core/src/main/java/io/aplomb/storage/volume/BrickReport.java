@@ -60,6 +60,21 @@ public record BrickReport(
                 healSecondsLeft);
     }
 
+    /** Returns a copy that includes heals of which Gluster has no record. */
+    public BrickReport withPendingAtLeast(long count) {
+        return new BrickReport(
+                brick,
+                state,
+                Math.max(pending, count),
+                sizeBytes,
+                freeBytes,
+                splitFiles,
+                stalledFiles,
+                protections,
+                diskFault,
+                healSecondsLeft);
+    }
+
     /** Returns a copy with other protections. */
     public BrickReport withProtections(Set<Protection> changed) {
         return new BrickReport(

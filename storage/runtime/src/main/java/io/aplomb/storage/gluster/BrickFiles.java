@@ -14,6 +14,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -78,23 +79,52 @@ public record BrickFiles(Path root) {
         return counts;
     }
 
-    /** Returns the paths of a directory's entries, without Gluster's own. */
-    public List<String> paths(String path, boolean onlyDirectories) throws IOException {
-        List<String> found = new ArrayList<>();
+    /**
+     * An entry of a directory.
+     *
+     * @param sizeBytes 0 unless it is a regular file
+     */
+    public record Entry(String path, boolean isDirectory, long sizeBytes) {}
+
+    /** Returns the entries of a directory, without Gluster's own and those that are not UTF-8. */
+    public List<Entry> entries(String path) throws IOException {
+        List<Entry> found = new ArrayList<>();
         String prefix = path.equals("/") ? path : path + '/';
         inDirectory(
                 path,
                 directory ->
                         forEachEntry(
                                 directory,
-                                entry -> {
-                                    if (!onlyDirectories
-                                            || Files.isDirectory(entry, NOFOLLOW_LINKS)) {
-                                        found.add(prefix + entry.getFileName());
-                                    }
-                                }));
-        found.removeIf(each -> each.startsWith("/.glusterfs") || !isDecoded(each));
+                                file -> found.add(entry(prefix + file.getFileName(), file))));
+        found.removeIf(each -> each.path().startsWith("/.glusterfs") || !isDecoded(each.path()));
         return found;
+    }
+
+    private static Entry entry(String path, Path file) throws IOException {
+        BasicFileAttributes found =
+                Files.readAttributes(file, BasicFileAttributes.class, NOFOLLOW_LINKS);
+        return new Entry(path, found.isDirectory(), found.isRegularFile() ? found.size() : 0);
+    }
+
+    /** Returns the sizes in bytes of those entries that exist, as {@link Entry} has them. */
+    public Map<String, Long> sizes(List<String> paths) throws IOException {
+        Map<String, Long> sizes = new HashMap<>();
+        for (String path : paths) {
+            int slash = path.lastIndexOf('/');
+            byte[] name = path.substring(slash + 1).getBytes(UTF_8);
+            inDirectory(
+                    path.substring(0, Math.max(1, slash)),
+                    directory -> {
+                        try {
+                            sizes.put(
+                                    path,
+                                    entry(path, RawNames.resolve(directory, name)).sizeBytes());
+                        } catch (NoSuchFileException _) {
+                            // The result lacks it.
+                        }
+                    });
+        }
+        return sizes;
     }
 
     /** Describes the changes to some directories that another brick has missed. */

@@ -87,6 +87,11 @@ public record Gluster(Shell shell) {
         expect("has been successful", List.of("volume", "heal", volume));
     }
 
+    /** Has a self-heal daemon examine every file, and not only those with a pending heal. */
+    public void startFullHeal(String volume) throws IOException, InterruptedException {
+        expect("has been successful", List.of("volume", "heal", volume, "full"));
+    }
+
     /** Returns the pending heals of all bricks. It takes 10 s if a brick is down. */
     public List<GlusterReply.HealEntry> pendingHeals(String volume)
             throws IOException, InterruptedException {

@@ -204,7 +204,7 @@ public final class RsyncClient {
             Mirror mirror, Set<String> online, String node, Run run, Optional<Since> since)
             throws IOException {
         if (!online.contains(node)) {
-            throw new IOException("the node is offline");
+            throw new IOException("the node is not known to be online");
         }
         var request =
                 new RsyncServer.RunRequest(

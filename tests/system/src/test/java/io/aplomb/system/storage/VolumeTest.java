@@ -33,7 +33,7 @@ class VolumeTest {
             assertThat(lab.sh("fs2", "cat %s/secret".formatted(BRICK)))
                     .contains(UnprivilegedUser.SECRET);
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
-            filesDeletedInABrickAreRestored(lab);
+            filesThatABrickHasLostAreRestored(lab);
             replacedFileIsReadOnTheOtherMachine(lab);
             FileChecker files = lab.startWriters();
             lab.awaitHealthy();
@@ -90,18 +90,23 @@ class VolumeTest {
         assertThat(lab.sh("fs2", contents)).isEqualTo(lab.sh("fs1", contents)).contains("link");
     }
 
-    private static void filesDeletedInABrickAreRestored(VolumeLab lab) throws Exception {
+    private static void filesThatABrickHasLostAreRestored(VolumeLab lab) throws Exception {
         lab.sh(
                 "fs1",
-                "cd %s; for d in one two; do mkdir -p $d/sub; echo $d >$d/sub/file; done"
+                "cd %s; for d in one two three; do mkdir -p $d/sub; echo $d >$d/sub/file; done"
                         .formatted(MOUNT));
         lab.sh("fs1", "rm -r %s/one".formatted(BRICK));
-        lab.sh("fs2", "rm %s/two/sub/file".formatted(BRICK));
+        // A power failure leaves such an empty copy of a file that was not synced.
+        lab.sh("fs2", "cd %s; rm two/sub/file; : >three/sub/file".formatted(BRICK));
 
         lab.volume("heal files");
         for (String server : List.of("fs1", "fs2")) {
-            assertThat(lab.sh(server, "cd %s; cat one/sub/file two/sub/file".formatted(BRICK)))
-                    .isEqualTo("one\ntwo\n");
+            assertThat(
+                            lab.sh(
+                                    server,
+                                    "cd %s; cat one/sub/file two/sub/file three/sub/file"
+                                            .formatted(BRICK)))
+                    .isEqualTo("one\ntwo\nthree\n");
         }
     }
 

@@ -27,6 +27,10 @@ final class CopyCommands {
     static int verify(MirrorCall call) throws CommandFailure, IOException, InterruptedException {
         MirrorStore store = call.store();
         Mirror before = store.mirror();
+        if (before.isRemote(before.target())) {
+            throw CommandFailure.because(
+                    "the mirror's target is at the other site; run this command there");
+        }
         String receiver = store.view().receiver().orElse("");
         if (receiver.isEmpty() || !(before.phase() instanceof MirrorPhase.Following)) {
             throw CommandFailure.because(

@@ -48,29 +48,24 @@ final class HealCommands {
             start(call, name);
         }
         awaitHealed(call, name);
-        if (restoreMissing(call, call.whole(name))) {
-            start(call, name);
-            awaitHealed(call, name);
-        }
+        compare(call, call.whole(name));
+        awaitHealed(call, name);
         return call.finish(name);
     }
 
-    /** Compares the bricks, and returns whether one lacked files of which Gluster had no record. */
-    private static boolean restoreMissing(VolumeCall call, Volume volume) throws IOException {
-        boolean found = false;
+    /** Finds and repairs the damage of which Gluster has no record. */
+    private static void compare(VolumeCall call, Volume volume) throws IOException {
         for (Brick brick : volume.definition().bricks()) {
             if (!brick.arbiter() && volume.definition().replicas() > 1) {
                 call.progress(
                         "comparing the brick on %s with the others".formatted(volume.node(brick)));
-                for (String directory : call.peers().compare(volume, brick)) {
+                int repaired = call.peers().compare(volume, brick);
+                if (repaired > 0) {
                     call.progress(
-                            "restoring the entries of %s that another brick lacked"
-                                    .formatted(directory));
-                    found = true;
+                            "repaired %d entries that another brick had lost".formatted(repaired));
                 }
             }
         }
-        return found;
     }
 
     /** Starts the heals. Gluster refuses until the self-heal daemons have joined a new glusterd. */

@@ -1,102 +1,158 @@
 package io.aplomb.storage.volume.node;
 
+import io.aplomb.host.time.Poll;
 import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One comparison of the directories of a brick on this machine with those of the other bricks in
- * its set. Gluster records only the changes that pass through a client, so it does not know that an
- * administrator or {@code fsck} has removed a file from a brick. A lookup through a mount makes it
- * create the missing name, and record a pending heal. Nothing is ever deleted.
+ * One comparison of the names and sizes in a brick on this machine with those in the other bricks
+ * of its set. It finds the damage of which Gluster has no record:
+ *
+ * <ul>
+ *   <li>An administrator or {@code fsck} has removed a file from a brick. A lookup through a mount
+ *       makes Gluster create the name again, and record a pending heal.
+ *   <li>A server has lost its power. Gluster does not sync what is appended to a file before it
+ *       clears its record of the write, so that server can have a shorter copy. A full heal
+ *       replaces it by the longer one.
+ * </ul>
+ *
+ * <p>Nothing is deleted or shortened.
  *
  * @param clients the nodes that may have a mount of the volume
+ * @param remaining receives the number of files that are known to differ
  */
-record BrickComparison(Volume volume, Brick brick, ServerClient peers, List<String> clients) {
+record BrickComparison(
+        Volume volume,
+        Brick brick,
+        ServerClient peers,
+        List<String> clients,
+        LongConsumer remaining) {
     private static final Logger LOG = LoggerFactory.getLogger(BrickComparison.class);
 
     /** Bounds the paths in one request. */
     private static final int BATCH = 500;
 
-    /** The bricks are not counted at the same moment, so a busy directory seems to differ. */
-    private static final int COUNTS = 3;
+    /** Bounds the memory. The next comparison finds the others. */
+    private static final int MAX_DIFFERENCES = 100_000;
+
+    /** The time in which a change that is under way reaches all bricks. */
+    private static final long SETTLE_MS = 1_000;
+
+    /** The time for which a full heal may repair nothing. It visits every file. */
+    private static final Duration HEAL_LIMIT = Duration.ofHours(1);
 
     /**
-     * Compares all directories, and returns those in which another brick has got missing names.
+     * Compares all entries, has Gluster repair them, and returns their number.
      *
-     * @throws IOException if a brick does not answer, or if names are missing and there is no mount
+     * @throws IOException if a brick does not answer, or the repair fails
      */
-    List<String> run() throws IOException {
-        BrickFiles files = new BrickFiles(Path.of(brick.path()));
-        List<String> restored = new ArrayList<>();
-        Deque<String> left = new ArrayDeque<>(List.of("/"));
-        while (!left.isEmpty()) {
-            List<String> batch = new ArrayList<>();
-            while (!left.isEmpty() && batch.size() < BATCH) {
-                batch.add(left.removeFirst());
-                left.addAll(files.paths(batch.getLast(), true));
+    int run() throws IOException, InterruptedException {
+        int repaired = 0;
+        for (Brick other : volume.definition().setOf(brick)) {
+            Map<String, Long> suspects = other.equals(brick) ? Map.of() : search(other);
+            if (!suspects.isEmpty()) {
+                Thread.sleep(SETTLE_MS);
+                repaired += repair(other, lacking(other, suspects));
             }
-            for (Brick other : volume.definition().setOf(brick)) {
-                if (!other.equals(brick)) {
-                    restored.addAll(restore(files, other, batch));
+        }
+        return repaired;
+    }
+
+    private BrickFiles files() {
+        return new BrickFiles(Path.of(brick.path()));
+    }
+
+    private Map<String, Long> search(Brick other) throws IOException {
+        Map<String, Long> found = new HashMap<>();
+        Map<String, Long> batch = new HashMap<>();
+        Deque<String> left = new ArrayDeque<>(List.of("/"));
+        while (!left.isEmpty() && found.size() < MAX_DIFFERENCES) {
+            for (BrickFiles.Entry each : files().entries(left.removeLast())) {
+                batch.put(each.path(), other.arbiter() ? 0 : each.sizeBytes());
+                if (each.isDirectory()) {
+                    left.add(each.path());
                 }
             }
-        }
-        return restored;
-    }
-
-    private List<String> restore(BrickFiles files, Brick other, List<String> directories)
-            throws IOException {
-        List<String> suspects = directories;
-        for (int count = 0; count < COUNTS && !suspects.isEmpty(); count++) {
-            suspects = smaller(files, other, suspects);
-        }
-        List<String> restored = new ArrayList<>();
-        for (String directory : suspects) {
-            List<String> paths = files.paths(directory, false);
-            for (int from = 0; from < paths.size(); from += BATCH) {
-                lookUp(other, directory, paths.subList(from, Math.min(from + BATCH, paths.size())));
-            }
-            if (smaller(files, other, List.of(directory)).isEmpty()) {
-                LOG.warn(
-                        "{}: the brick {} lacked entries of {}, which are being copied again",
-                        volume.name(),
-                        other.name(),
-                        directory);
-                restored.add(directory);
+            if (batch.size() >= BATCH || left.isEmpty()) {
+                found.putAll(lacking(other, batch));
+                batch.clear();
             }
         }
-        return restored;
+        return found;
     }
 
-    /** Returns the directories in which another brick has fewer names than this one. */
-    private List<String> smaller(BrickFiles files, Brick other, List<String> directories)
-            throws IOException {
-        Map<String, Long> before = files.countNames(directories);
-        Map<String, Long> theirs = peers.countNames(volume, other, directories);
-        List<String> found =
-                directories.stream()
-                        .filter(
-                                path ->
-                                        theirs.getOrDefault(path, 0L)
-                                                < before.getOrDefault(path, 0L))
-                        .toList();
-        Map<String, Long> after = files.countNames(found);
-        return found.stream()
-                .filter(path -> theirs.getOrDefault(path, 0L) < after.getOrDefault(path, 0L))
-                .toList();
+    /**
+     * Returns the entries that another brick lacks, or has with fewer bytes than this brick has had
+     * both before and after the question.
+     */
+    private Map<String, Long> lacking(Brick other, Map<String, Long> sizes) throws IOException {
+        Map<String, Long> found = new HashMap<>();
+        for (List<String> paths : batches(sizes)) {
+            Map<String, Long> theirs = peers.sizes(volume, other, paths);
+            List<String> smaller =
+                    paths.stream()
+                            .filter(path -> theirs.getOrDefault(path, -1L) < sizes.get(path))
+                            .toList();
+            files().sizes(smaller)
+                    .forEach(
+                            (path, sizeBytes) -> {
+                                if (theirs.getOrDefault(path, -1L) < sizeBytes) {
+                                    found.put(path, sizes.get(path));
+                                }
+                            });
+        }
+        return found;
     }
 
-    private void lookUp(Brick other, String directory, List<String> paths) throws IOException {
+    private static List<List<String>> batches(Map<String, Long> sizes) {
+        return sizes.keySet().stream().sorted().gather(Gatherers.windowFixed(BATCH)).toList();
+    }
+
+    private int repair(Brick other, Map<String, Long> damaged)
+            throws IOException, InterruptedException {
+        if (damaged.isEmpty()) {
+            return 0;
+        }
+        LOG.warn(
+                "{}: the brick {} lacks {} entries or their ends, such as {}; healing them",
+                volume.name(),
+                other.name(),
+                damaged.size(),
+                batches(damaged).getFirst().getFirst());
+        remaining.accept(damaged.size());
+        for (List<String> paths : batches(damaged)) {
+            lookUp(paths);
+        }
+        Gluster.LOCAL.startFullHeal(volume.name());
+        Poll poll = new Poll(HEAL_LIMIT, SETTLE_MS);
+        for (Map<String, Long> left = lacking(other, damaged);
+                !left.isEmpty();
+                left = lacking(other, left)) {
+            remaining.accept(left.size());
+            poll.progress(Integer.toString(left.size()));
+            poll.pauseOrFail(
+                    "the brick %s still lacks %d entries or their ends"
+                            .formatted(other.name(), left.size()));
+        }
+        return damaged.size();
+    }
+
+    /** A full heal goes through the names of only one brick, which may be the damaged one. */
+    private void lookUp(List<String> paths) {
         for (String node : clients) {
             try {
                 if (peers.lookUp(node, volume.name(), paths)) {
@@ -106,8 +162,5 @@ record BrickComparison(Volume volume, Brick brick, ServerClient peers, List<Stri
                 LOG.debug("{} cannot look up files: {}", node, failed.getMessage());
             }
         }
-        throw new IOException(
-                "the brick %s lacks entries of %s; to restore them, mount the volume on a node"
-                        .formatted(other.name(), directory));
     }
 }

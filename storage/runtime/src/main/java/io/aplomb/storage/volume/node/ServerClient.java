@@ -7,6 +7,7 @@ import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
+import io.aplomb.storage.gluster.BrickFiles;
 import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
@@ -85,10 +86,16 @@ public record ServerClient(Transport transport) {
     static final Operation<Empty, TlsFailure> TLS_FAILURE =
             new Operation<>("volumes.tls-failure", Empty.class, TlsFailure.class);
 
-    static final Operation<BrickName, String[]> COMPARE =
-            new Operation<>("volumes.compare", BrickName.class, String[].class);
+    static final Operation<BrickName, Integer> COMPARE =
+            new Operation<>("volumes.compare", BrickName.class, Integer.class);
+    static final Operation<BrickPaths, Sizes> SIZES =
+            new Operation<>("volumes.sizes", BrickPaths.class, Sizes.class);
     static final Operation<VolumePaths, Boolean> LOOK_UP =
             new Operation<>("volumes.look-up", VolumePaths.class, Boolean.class);
+
+    record BrickPaths(BrickName brick, List<String> paths) {}
+
+    record Sizes(Map<String, Long> bytesByPath) {}
 
     record VolumePaths(String volume, List<String> paths) {}
 
@@ -222,15 +229,24 @@ public record ServerClient(Transport transport) {
     }
 
     /** Implements {@link BrickComparison#run} on a brick. A server of 1.0.0-rc2 finds nothing. */
-    public List<String> compare(Volume volume, Brick brick) throws IOException {
+    public int compare(Volume volume, Brick brick) throws IOException {
         try {
-            return List.of(named().call(volume.node(brick), COMPARE, new BrickName(volume, brick)));
+            return named().call(volume.node(brick), COMPARE, new BrickName(volume, brick));
         } catch (CallFailedException failed) {
             if (failed.code() != CallFailedException.Code.UNSUPPORTED) {
                 throw failed;
             }
-            return List.of();
+            return 0;
         }
+    }
+
+    /** Implements {@link BrickFiles#sizes} on a brick. */
+    Map<String, Long> sizes(Volume volume, Brick brick, List<String> paths) throws IOException {
+        return named().call(
+                        volume.node(brick),
+                        SIZES,
+                        new BrickPaths(new BrickName(volume, brick), paths))
+                .bytesByPath();
     }
 
     /** Implements {@link MountPoint#lookUp} on a node. */

@@ -18,6 +18,7 @@ import io.aplomb.storage.program.Program;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
+import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -110,15 +111,20 @@ record ServerRequests(
                         ServerClient.REPAIR,
                         repair -> BrickRepair.run(files(repair.brick()), repair.request()))
                 .on(ServerClient.COMPARE, this::compare)
+                .on(
+                        ServerClient.SIZES,
+                        it -> new ServerClient.Sizes(files(it.brick()).sizes(it.paths())))
                 .on(ServerClient.LOOK_UP, it -> MountPoint.lookUp(it.volume(), it.paths()));
     }
 
-    private String[] compare(ServerClient.BrickName name) throws IOException {
+    private int compare(ServerClient.BrickName name) throws IOException, InterruptedException {
         Supervisor supervisor = supervisors.get(name.volume());
-        if (supervisor == null) {
+        VolumeStore store = new VolumeStore(node());
+        Optional<Volume> volume = store.find(name.volume());
+        if (supervisor == null || volume.isEmpty()) {
             throw CallFailedException.unavailable("the volume is not supervised yet");
         }
-        return supervisor.compare(brick(name)).toArray(String[]::new);
+        return supervisor.comparisons().run(store, volume.get(), brick(name));
     }
 
     private static void refuse(Optional<String> reason) throws IOException {

@@ -1,7 +1,5 @@
 package io.aplomb.storage.volume.node;
 
-import io.aplomb.cluster.controller.ClusterState;
-import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
@@ -18,7 +16,6 @@ import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +36,6 @@ final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final long INTERVAL_MS = 1_000;
 
-    /** The shortest pause between two comparisons of the bricks. */
-    private static final Duration COMPARISON_PAUSE = Duration.ofMinutes(10);
-
-    /** The pause is this many times as long as the last comparison, which reads all directories. */
-    private static final int COMPARISON_FACTOR = 200;
-
     private final String name;
     private final Supplier<Optional<ClusterNode>> nodes;
     private final ServerClient peers;
@@ -54,8 +45,8 @@ final class Supervisor {
     /** Runs the monitors, because the other loop can wait for a brick or a disk that hangs. */
     private final Loop monitoring;
 
+    private final Comparisons comparisons;
     private final Loop comparing;
-    private long comparisonMs; // confined to comparing
 
     private final Map<Brick, BrickMonitor> monitors = new HashMap<>(); // confined to monitoring
 
@@ -78,16 +69,9 @@ final class Supervisor {
         this.peers = peers;
         this.loop = new Loop("volume-" + name, this::round, () -> INTERVAL_MS).onPlatformThread();
         this.monitoring = new Loop("bricks-" + name, this::monitor, () -> INTERVAL_MS);
+        this.comparisons = new Comparisons(peers);
         this.comparing =
-                new Loop(
-                                "comparison-" + name,
-                                this::compareBricks,
-                                () ->
-                                        Math.max(
-                                                COMPARISON_PAUSE.toMillis(),
-                                                COMPARISON_FACTOR * comparisonMs))
-                        .onPlatformThread()
-                        .startingAfter(COMPARISON_PAUSE);
+                new Loop("comparison-" + name, this::compare, () -> INTERVAL_MS).onPlatformThread();
     }
 
     static Supervisor start(
@@ -117,50 +101,22 @@ final class Supervisor {
         BrickReport known = latest.getOrDefault(fresh.brick(), fresh);
         boolean unconnected = fresh.isOnline() && known.state() == BrickState.UNCONNECTED;
         return fresh.withState(unconnected ? known.state() : fresh.state())
+                .withPendingAtLeast(comparisons.pending())
                 .withFiles(known.splitFiles(), known.stalledFiles())
                 .withDiskFault(known.diskFault())
                 .withHealSecondsLeft(known.healSecondsLeft());
     }
 
-    /** Runs a {@link BrickComparison} of a brick on this machine. */
-    List<String> compare(Brick brick) throws IOException {
-        VolumeStore store = nodes.get().map(VolumeStore::new).orElse(null);
-        Volume volume = store == null ? null : store.find(name).orElse(null);
-        if (store == null || volume == null) {
-            return List.of();
-        }
-        ClusterState state = store.node().state();
-        List<String> clients =
-                state.membership().members().stream()
-                        .filter(Member::runsResources)
-                        .map(Member::name)
-                        .filter(state::isUp)
-                        .toList();
-        return new BrickComparison(volume, brick, peers, clients).run();
+    Comparisons comparisons() {
+        return comparisons;
     }
 
-    /** A brick that is down or is catching up differs anyway. */
-    private void compareBricks() {
-        VolumeStore store = nodes.get().map(VolumeStore::new).orElse(null);
-        Volume volume = store == null ? null : store.find(name).orElse(null);
-        if (store == null || volume == null || !volume.definition().started()) {
-            return;
+    private void compare() throws InterruptedException {
+        Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
+        Optional<Volume> volume = store.flatMap(each -> each.find(name));
+        if (volume.isPresent()) {
+            comparisons.check(store.orElseThrow(), volume.get());
         }
-        long startMs = SystemClock.nowMs();
-        for (Brick brick : volume.bricksOn(store.node().self())) {
-            boolean settled =
-                    volume.definition().setOf(brick).stream()
-                            .map(volume::report)
-                            .allMatch(report -> report.isOnline() && report.pending() == 0);
-            try {
-                if (settled && !brick.arbiter() && volume.definition().replicas() > 1) {
-                    List<String> _ = compare(brick);
-                }
-            } catch (IOException failed) {
-                LOG.warn("{}: cannot compare the bricks: {}", name, failed.getMessage());
-            }
-        }
-        comparisonMs = SystemClock.nowMs() - startMs;
     }
 
     private void monitor() throws IOException, InterruptedException {
@@ -308,7 +264,7 @@ final class Supervisor {
     private BrickReport observe(Volume volume, LocalBrick local, BrickWatch watch) {
         BrickReport report;
         try {
-            BrickReport found = local.examine();
+            BrickReport found = local.examine().withPendingAtLeast(comparisons.pending());
             if (found.state().lacksDisk()) {
                 // Gluster's own check does not notice an empty disk under a running process.
                 local.kill();
