@@ -248,18 +248,16 @@ public final class Diagnosis {
                                     + volume.node(definition.bricks().getFirst()),
                     "aplomb volume grow %s --arbiter MACHINE");
         }
-        Safety.missingOptions(definition)
-                .keySet()
-                .forEach(
-                        option ->
-                                add(
-                                        "unsafe-option",
-                                        false,
-                                        danger(option),
-                                        "aplomb volume adopt %s --fix"));
+        Safety.missingOptions(definition).keySet().stream()
+                .map(this::danger)
+                .distinct()
+                .forEach(text -> add("unsafe-option", false, text, "aplomb volume adopt %s --fix"));
     }
 
     private String danger(String option) {
+        if (Safety.COHERENCE_OPTIONS.containsKey(option)) {
+            return "the clients' caches hide the changes that another machine has just made";
+        }
         int timeoutS = Safety.pingTimeoutS(definition);
         String consequence =
                 switch (option) {
@@ -268,8 +266,7 @@ public final class Diagnosis {
                                     .formatted(timeoutS == 0 ? "for ever" : timeoutS + " s");
                     case Safety.FAVORITE_CHILD -> "diverged copies are discarded automatically";
                     case Safety.WRITE_BEHIND -> "fsync can succeed although a write has failed";
-                    case Safety.STAT_PREFETCH, Safety.OPEN_BEHIND ->
-                            "a file that another machine has just replaced may be unreadable";
+
                     case "cluster.quorum-type" -> "both sides of a partition accept writes";
                     default -> "a returning brick is not brought up to date";
                 };

@@ -36,16 +36,20 @@ public final class Safety {
     static final String WRITE_BEHIND = "performance.write-behind";
 
     /**
-     * The client's cache of attributes. When another machine has replaced a file, it answers the
-     * kernel's repeated lookup with the deleted file, so the open fails with ESTALE.
+     * The options with which a client sees the changes of another. By default, it keeps attributes
+     * and small files for a second, and delays an open. It then fails to open a file that has been
+     * replaced, and reads former contents although it holds the file's lock. The kernel's own
+     * caches stay, because each access takes several times as long without them; the bricks
+     * invalidate them.
      */
-    static final String STAT_PREFETCH = "performance.stat-prefetch";
-
-    /** The delay of an open until it is needed. The file may have been replaced by then. */
-    static final String OPEN_BEHIND = "performance.open-behind";
-
-    /** The caches of a client that Gluster turns on by default, and that cause errors. */
-    static final List<String> UNSAFE_CACHES = List.of(WRITE_BEHIND, STAT_PREFETCH, OPEN_BEHIND);
+    static final Map<String, String> COHERENCE_OPTIONS =
+            Map.of(
+                    "performance.md-cache-timeout", "0",
+                    "performance.open-behind", "off",
+                    "performance.quick-read", "off",
+                    "features.cache-invalidation", "on",
+                    "performance.cache-invalidation", "on",
+                    "performance.global-cache-invalidation", "on");
 
     private Safety() {}
 
@@ -65,11 +69,15 @@ public final class Safety {
         if (volume.replicas() > 1 && !volume.healsItself()) {
             missing.put("cluster.self-heal-daemon", "on");
         }
-        for (String cache : UNSAFE_CACHES) {
-            if (volume.isOn(cache, "on")) {
-                missing.put(cache, "off");
-            }
+        if (volume.isOn(WRITE_BEHIND, "on")) {
+            missing.put(WRITE_BEHIND, "off");
         }
+        COHERENCE_OPTIONS.forEach(
+                (option, value) -> {
+                    if (!value.equals(volume.options().get(option))) {
+                        missing.put(option, value);
+                    }
+                });
         return missing;
     }
 

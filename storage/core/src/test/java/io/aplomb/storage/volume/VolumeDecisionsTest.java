@@ -31,7 +31,8 @@ class VolumeDecisionsTest {
 
     private static Volume volume(Map<String, String> options, Brick... bricks) {
         Map<String, String> all = new HashMap<>(Safety.TLS_OPTIONS);
-        Safety.UNSAFE_CACHES.forEach(cache -> all.put(cache, "off"));
+        all.put(Safety.WRITE_BEHIND, "off");
+        all.putAll(Safety.COHERENCE_OPTIONS);
         all.putAll(options);
         Definition definition = new Definition("id", true, bricks.length, List.of(bricks), all);
         return new Volume("v", VolumeEngine.GLUSTER, 3, definition, Map.of("1", "a"), Map.of())
@@ -160,13 +161,24 @@ class VolumeDecisionsTest {
 
     @Test
     void diagnosis_twoCopiesOnGlustersDefaults_namesEachDanger() {
-        Volume thesis = volume(Map.of(Safety.WRITE_BEHIND, "on"), A, B);
+        Volume thesis =
+                volume(
+                        Map.of(
+                                Safety.WRITE_BEHIND,
+                                "on",
+                                "performance.quick-read",
+                                "on",
+                                "performance.md-cache-timeout",
+                                "1"),
+                        A,
+                        B);
         assertThat(status(thesis).problems())
                 .extracting(VolumeProblem::text)
                 .containsExactly(
                         "two copies have no third vote, and diverge if the servers lose contact",
                         "cluster.quorum-type: both sides of a partition accept writes",
                         "network.ping-timeout: clients wait 42 s for a dead server",
+                        "the clients' caches hide the changes that another machine has just made",
                         "performance.write-behind: fsync can succeed although a write has failed");
         assertThat(status(volume(Safety.missingOptions(thesis.definition()), A, B)).problems())
                 .extracting(VolumeProblem::kind)

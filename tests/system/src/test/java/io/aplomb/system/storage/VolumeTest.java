@@ -34,7 +34,7 @@ class VolumeTest {
                     .contains(UnprivilegedUser.SECRET);
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
             filesThatABrickHasLostAreRestored(lab);
-            replacedFileIsReadOnTheOtherMachine(lab);
+            changedFileIsReadOnTheOtherMachine(lab);
             FileChecker files = lab.startWriters();
             lab.awaitHealthy();
             hungMountIsReplacedAndPausedBrickIsNot(lab);
@@ -110,10 +110,12 @@ class VolumeTest {
         }
     }
 
-    private static void replacedFileIsReadOnTheOtherMachine(VolumeLab lab) throws Exception {
+    private static void changedFileIsReadOnTheOtherMachine(VolumeLab lab) throws Exception {
         for (int version = 0; version < 5; version++) {
             lab.sh("fs1", "cd %s; echo %d >next; mv next settings".formatted(MOUNT, version));
             assertThat(lab.sh("fs2", "cat %s/settings".formatted(MOUNT))).isEqualTo(version + "\n");
+            lab.sh("fs1", "echo x | dd of=%s/settings conv=notrunc".formatted(MOUNT));
+            assertThat(lab.sh("fs2", "cat %s/settings".formatted(MOUNT))).isEqualTo("x\n");
         }
     }
 
