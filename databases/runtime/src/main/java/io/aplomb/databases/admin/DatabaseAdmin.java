@@ -76,6 +76,9 @@ public interface DatabaseAdmin {
     void beginPasswordChange(String set, OwnedDatabase database)
             throws CommandFailure, IOException, InterruptedException;
 
+    /** Returns the names of the databases that the primary has. */
+    String[] findDatabases(String set) throws CommandFailure, IOException, InterruptedException;
+
     /** Returns the addresses of the clients that {@link #changePassword} would lock out. */
     String[] findClients(String set, OwnedDatabase database)
             throws CommandFailure, IOException, InterruptedException;

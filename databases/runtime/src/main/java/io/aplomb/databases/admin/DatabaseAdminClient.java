@@ -41,6 +41,8 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
             new Operation<>("db-admin.is-password-changed", Owned.class, Boolean.class);
     private static final Operation<Owned, Empty> END_PASSWORD_CHANGE =
             Operation.of("db-admin.end-password-change", Owned.class);
+    private static final Operation<String, String[]> FIND_DATABASES =
+            new Operation<>("db-admin.find-databases", String.class, String[].class);
     private static final Operation<String, Empty> RESET_PASSWORDS =
             Operation.of("db-admin.reset-passwords", String.class);
     private static final Operation<String, Empty> CHANGE_REPLICATION_PASSWORD =
@@ -105,6 +107,7 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
         handlers.onVoid(
                 END_PASSWORD_CHANGE,
                 (admin, request) -> admin.endPasswordChange(request.set(), request.database()));
+        handlers.on(FIND_DATABASES, DatabaseAdmin::findDatabases);
         handlers.onVoid(RESET_PASSWORDS, DatabaseAdmin::resetPasswords);
         handlers.onVoid(CHANGE_REPLICATION_PASSWORD, DatabaseAdmin::changeReplicationPassword);
         handlers.onVoid(RENEW_CERTIFICATES, DatabaseAdmin::renewCertificates);
@@ -188,6 +191,11 @@ public record DatabaseAdminClient(AdminChannel channel) implements DatabaseAdmin
     public void endPasswordChange(String set, OwnedDatabase database)
             throws CommandFailure, IOException {
         channel.call(END_PASSWORD_CHANGE, new Owned(set, database));
+    }
+
+    @Override
+    public String[] findDatabases(String set) throws CommandFailure, IOException {
+        return channel.call(FIND_DATABASES, set);
     }
 
     @Override

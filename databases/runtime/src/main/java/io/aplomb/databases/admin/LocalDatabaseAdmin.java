@@ -220,6 +220,12 @@ public record LocalDatabaseAdmin(ResourceSetup resources, MemberClient peers, Pa
     }
 
     @Override
+    public String[] findDatabases(String set)
+            throws CommandFailure, IOException, InterruptedException {
+        return peers.databases(primary(store(set).set()), set);
+    }
+
+    @Override
     public void resetPasswords(String set)
             throws CommandFailure, IOException, InterruptedException {
         new OwnerPasswords(this, store(set)).reset(false);

@@ -88,12 +88,17 @@ record OwnerPasswords(LocalDatabaseAdmin admin, SetStore store) {
                     || !SecretReferences.users(state.configuration(), each.secret()).isEmpty()) {
                 String password = admin.secrets().value(each.secret());
                 String previous = changing ? previous(each) : password;
+                boolean exists = true;
                 for (Stage stage :
                         changing
                                 ? List.of(Stage.BEGIN, Stage.CHANGE)
                                 : List.of(Stage.CHANGE, Stage.END)) {
-                    // The data may be older than the database.
-                    boolean _ = perform(new PasswordChange(each, stage, previous, password));
+                    exists &= perform(new PasswordChange(each, stage, previous, password));
+                }
+                if (!exists && onlyUsed) {
+                    admin.progress(
+                            "Warning: the restored data is older than the database %s; to create it again, run aplomb apply, or without a platform file aplomb db add-database"
+                                    .formatted(each.name()));
                 }
             }
         }

@@ -48,6 +48,7 @@ final class Follower {
 
     /** See {@link DatabaseServer#follow}. */
     void run() throws IOException, InterruptedException {
+        boolean wasVoter = isVoter();
         boolean repaired = instance.isMember() && data.has(Marker.REPAIRED);
         if (repaired) {
             instance.kill(); // it may have lost the daemon's account
@@ -74,13 +75,31 @@ final class Follower {
                 }
                 rebuild.replaceData(upstream, primary);
             }
-            if (!rejoin()) {
+            if (!afterClone(wasVoter).rejoin()) {
                 throw new IOException(
                         "the new clone cannot replicate: "
                                 + dialect.status(instance.session()).problem());
             }
         }
         rebuild.removeReplacedData();
+    }
+
+    /** A voter is dropped while it is cloned, and the primary then refuses its voter's account. */
+    private Follower afterClone(boolean wasVoter) throws IOException {
+        return wasVoter && !isVoter()
+                ? new Follower(
+                        instance,
+                        new Step.Follow(step.primary(), step.epoch(), false, step.request()),
+                        repeats)
+                : this;
+    }
+
+    private boolean isVoter() {
+        return instance.environment()
+                .set()
+                .voters()
+                .nodes()
+                .contains(instance.environment().node());
     }
 
     /** Fails if two clones have not cured the applier's error. */
@@ -315,7 +334,7 @@ final class Follower {
                         Session.literal(user),
                         Session.literal(upstream.password()),
                         position),
-                "SET GLOBAL relay_log_purge = ON",
-                dialect.spell("START REPLICA"));
+                "SET GLOBAL relay_log_purge = ON");
+        Replica.startApplier(session, dialect.spell("START REPLICA"));
     }
 }

@@ -110,6 +110,11 @@ public final class GaleraServer implements DatabaseServer {
     }
 
     @Override
+    public List<String> databases() throws IOException {
+        return ordinary.databases();
+    }
+
+    @Override
     public void createDatabase(OwnedDatabase database) throws IOException {
         ordinary.createDatabase(database);
     }

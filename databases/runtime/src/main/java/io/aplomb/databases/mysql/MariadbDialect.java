@@ -184,8 +184,8 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                             .formatted(
                                     status.isConfigured() ? "" : "MASTER_HOST = 'none.invalid',",
                                     Session.literal(String.valueOf(first.file().getFileName())),
-                                    first.offset()),
-                    "START SLAVE SQL_THREAD");
+                                    first.offset()));
+            Replica.startApplier(session, "START SLAVE SQL_THREAD");
         }
         return Gtid.position(
                 Stream.concat(applied.stream(), pending.stream().map(Transaction::gtid)).toList());

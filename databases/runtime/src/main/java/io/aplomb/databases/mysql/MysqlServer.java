@@ -122,6 +122,13 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     @Override
+    public List<String> databases() throws IOException {
+        try (Session session = instance.connect(Session.TIMEOUT)) {
+            return session.rows("SHOW DATABASES").stream().map(row -> row.get("Database")).toList();
+        }
+    }
+
+    @Override
     public void createDatabase(OwnedDatabase database) throws IOException {
         try (Session session = instance.connect(Session.TIMEOUT.multipliedBy(12))) {
             requireWritable(session);

@@ -279,4 +279,19 @@ final class Replica {
             }
         }
     }
+
+    /**
+     * Runs a statement that starts the applier, which copies the global variables then. The log
+     * does not say that a session had turned {@code innodb_strict_mode} off, so the applier would
+     * refuse a table that the primary has accepted.
+     */
+    static void startApplier(Session session, String statement) throws IOException {
+        String strict = session.text("SELECT @@global.innodb_strict_mode + 0");
+        session.execute("SET GLOBAL innodb_strict_mode = OFF");
+        try {
+            session.execute(statement);
+        } finally {
+            session.execute("SET GLOBAL innodb_strict_mode = " + strict);
+        }
+    }
 }

@@ -30,6 +30,8 @@ record ScratchServer(Installation installation, Path data) {
                         "--event-scheduler=OFF",
                         "--max-allowed-packet=1G",
                         "--innodb-flush-log-at-trx-commit=0",
+                        // The original may have accepted its tables only in that mode.
+                        "--innodb-strict-mode=OFF",
                         "--relay-log=" + Instance.RELAY_LOG));
         return command;
     }

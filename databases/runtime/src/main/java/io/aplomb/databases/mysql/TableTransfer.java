@@ -21,6 +21,7 @@ record TableTransfer(Environment environment, Installation installation, OwnedTa
     private static final String SETTINGS =
             """
             SET NAMES utf8mb4;
+            SET innodb_strict_mode = OFF;
             SET time_zone = '+00:00', sql_mode = 'NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION', foreign_key_checks = 0,
               autocommit = 1, sql_safe_updates = 0, sql_big_selects = 1, max_statement_time = 0, lock_wait_timeout = 10;
             SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ WRITE;

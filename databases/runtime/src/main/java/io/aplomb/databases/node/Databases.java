@@ -285,6 +285,7 @@ public final class Databases implements AutoCloseable {
                                 member(request.set())
                                         .clients(request.database())
                                         .toArray(String[]::new))
+                .on(MemberClient.DATABASES, set -> member(set).databases().toArray(String[]::new))
                 .onVoid(
                         MemberClient.CHECK_PARAMETERS,
                         request -> member(request.set()).checkParameters(request.values()))

@@ -312,6 +312,10 @@ final class LocalMember {
         return server.clients(database);
     }
 
+    List<String> databases() throws IOException {
+        return server.databases();
+    }
+
     boolean hasLogin(long version) {
         return worker.hasLogin(version);
     }

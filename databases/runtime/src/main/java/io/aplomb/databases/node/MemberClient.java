@@ -70,6 +70,8 @@ public record MemberClient(Transport transport, Transport pooled) {
             new Operation<>("databases.password", Password.class, Boolean.class);
     static final Operation<Create, String[]> CLIENTS =
             new Operation<>("databases.clients", Create.class, String[].class);
+    static final Operation<String, String[]> DATABASES =
+            new Operation<>("databases.databases", String.class, String[].class);
     static final Operation<Create, Boolean> ADMITS =
             new Operation<>("databases.admits", Create.class, Boolean.class);
     static final Operation<Login, Boolean> HAS_LOGIN =
@@ -260,6 +262,11 @@ public record MemberClient(Transport transport, Transport pooled) {
     public List<String> clients(String node, String set, OwnedDatabase database)
             throws IOException {
         return List.of(transport.call(node, CLIENTS, new Create(set, database)));
+    }
+
+    /** Returns the names of the databases in a node's server. */
+    public String[] databases(String node, String set) throws IOException {
+        return transport.call(node, DATABASES, set);
     }
 
     /** Returns whether a node's server has a {@link SetStore#loginVersion}. */

@@ -186,6 +186,11 @@ public final class PostgresqlServer implements DatabaseServer {
     }
 
     @Override
+    public List<String> databases() throws IOException {
+        return instance.databases();
+    }
+
+    @Override
     public void acceptReplicas() throws IOException {
         String password = environment.secret(environment.settings().replicationSecret());
         new Roles(instance.session()).setPassword(Session.REPLICATION, password);

@@ -61,6 +61,11 @@ public interface DatabaseServer extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns the names of the server's SQL databases. Thread-safe. */
+    default List<String> databases() throws IOException {
+        return List.of();
+    }
+
     /**
      * Makes the primary accept the replication password that the secret has now. It waits for no
      * replica, because none may be able to log in.

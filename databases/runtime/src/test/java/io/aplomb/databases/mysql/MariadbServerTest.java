@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +135,26 @@ final class MariadbServerTest extends EngineScenarios {
                         "SELECT COUNT(*) FROM information_schema.tables WHERE table_name = 'search'",
                         "0");
             }
+        }
+    }
+
+    @Test
+    void aTableThatNeedsTheLaxMode_isAppliedWithoutAClone() throws Exception {
+        String columns =
+                IntStream.range(0, 60)
+                        .mapToObj("c%d VARCHAR(200)"::formatted)
+                        .collect(Collectors.joining(", "));
+        try (Session client = primary().client()) {
+            client.execute(
+                    "SET SESSION innodb_strict_mode = OFF",
+                    "CREATE TABLE app.wide (id INT PRIMARY KEY, %s) CHARSET latin1"
+                            .formatted(columns),
+                    "INSERT INTO app.wide (id) VALUES (7)");
+            for (TestNode each : replicas()) {
+                awaitValue(each, "SELECT id FROM app.wide", "7");
+                awaitValue(each, "SELECT @@global.innodb_strict_mode + 0", "1");
+            }
+            client.execute("DROP TABLE app.wide");
         }
     }
 

@@ -3,7 +3,10 @@ package io.aplomb.platform.plan;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Platform;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +61,31 @@ public record Journal(Map<String, Entry> entries, Set<String> pendingInstances) 
     /** Returns a copy without the entries that depend on what an operation creates. */
     public Journal withoutDependents(PlatformOperation creation) {
         return withoutAll(operation -> operation.dependsOn(creation));
+    }
+
+    /**
+     * Returns a copy without the entries of the databases that are not among the existing ones, and
+     * without the release commands of their applications.
+     */
+    public Journal withOnlyDatabases(List<String> existing, Platform platform) {
+        List<String> lost = new ArrayList<>();
+        for (Entry each : entries.values()) {
+            if (each.operation() instanceof PlatformOperation.CreateDatabase it
+                    && !existing.contains(it.name())) {
+                lost.add(it.name());
+            }
+        }
+        List<String> emptied =
+                platform.applications().stream()
+                        .filter(each -> !Collections.disjoint(each.databases(), lost))
+                        .map(Application::name)
+                        .toList();
+        return withoutAll(
+                operation ->
+                        (operation instanceof PlatformOperation.CreateDatabase database
+                                        && lost.contains(database.name()))
+                                || (operation instanceof PlatformOperation.RunRelease release
+                                        && emptied.contains(release.task().application())));
     }
 
     private Journal withoutAll(Predicate<PlatformOperation> ended) {

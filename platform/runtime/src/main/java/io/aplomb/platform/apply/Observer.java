@@ -1,5 +1,6 @@
 package io.aplomb.platform.apply;
 
+import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.base.Diagnostics;
@@ -12,6 +13,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.node.MachineClient;
@@ -101,12 +103,33 @@ public record Observer(Cluster cluster) {
                 snapshot,
                 cib,
                 state.secrets(),
-                state.journal(),
+                withoutLostDatabases(state.journal(), desired.platform(), snapshot),
                 machines,
                 isNew ? databaseData(desired.platform()) : List.of(),
                 addressProblems,
                 cluster.local().network().policy(),
                 cluster.local().read(RunValue.ROLLBACK));
+    }
+
+    /**
+     * Removes the entries of the databases that the primary lacks, as after a restore, and those of
+     * the release commands that have filled them.
+     */
+    private Journal withoutLostDatabases(
+            Journal journal, Platform platform, PlatformSnapshot snapshot)
+            throws InterruptedException {
+        if (platform.database().isEmpty()
+                || new DataOperations(platform).otherDatabases().isEmpty()
+                || Health.database(snapshot).filter(DatabaseStatus::hasPrimary).isEmpty()) {
+            return journal;
+        }
+        try {
+            return journal.withOnlyDatabases(
+                    List.of(cluster.databases().findDatabases(Database.SET)), platform);
+        } catch (IOException | CommandFailure failed) {
+            LOG.debug("cannot list the databases: {}", failed.getMessage());
+            return journal;
+        }
     }
 
     /** Returns the files by machine and name. A machine that is offline has the committed ones. */

@@ -214,6 +214,23 @@ class DeploymentTest {
     }
 
     @Test
+    void databaseThatARestoreHasRemoved_isCreatedAndMigratedAgain() throws Exception {
+        String file =
+                FILE.replace("    files: web", "    database: [shop, queue]\n    files: web")
+                        + "database: {engine: postgresql, on: [n1, n2]}\n";
+        apply(file, 1);
+        assertThat(apply(file, 1)).isEmpty();
+
+        cluster.data.otherDatabases.clear();
+
+        assertThat(apply(file, 1))
+                .containsExactly(
+                        "create the database queue for shop",
+                        "run the release command of web on n1");
+        assertThat(apply(file, 1)).isEmpty();
+    }
+
+    @Test
     void maintenance_outlastsApply_andReachesANewBalancer() throws Exception {
         apply(FILE, 1);
         MaintenanceSwitch maintenance = new MaintenanceSwitch(cluster, "web");

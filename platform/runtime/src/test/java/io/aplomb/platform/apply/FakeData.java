@@ -56,6 +56,7 @@ final class FakeData {
     final List<String> ownerClients = new ArrayList<>();
 
     final Map<String, ReplicaSetSpec> sets = new HashMap<>();
+    final Set<String> otherDatabases = new HashSet<>();
     final Map<String, VolumeSpec> volumes = new HashMap<>();
 
     /** The machines with a brick of the volume "files". */
@@ -224,7 +225,14 @@ final class FakeData {
                 throws CommandFailure, IOException {
             set(name);
             require(cluster.secrets.contains(database.secret()), "there is no secret");
-            cluster.change("db add-database " + database.name(), () -> {});
+            cluster.change(
+                    "db add-database " + database.name(),
+                    () -> otherDatabases.add(database.name()));
+        }
+
+        @Override
+        public String[] findDatabases(String set) {
+            return otherDatabases.toArray(String[]::new);
         }
 
         @Override
