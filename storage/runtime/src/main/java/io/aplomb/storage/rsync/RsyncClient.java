@@ -148,7 +148,7 @@ public final class RsyncClient {
             return List.of();
         }
         Path list = Files.write(since.orElseThrow().list(), TreeListing.fileList(changed.get()));
-        return List.of("--files-from=" + list, "--from0", "--ignore-missing-args");
+        return List.of("--files-from=" + list, "--from0", "--ignore-missing-args", "--checksum");
     }
 
     private List<String> command(MirrorSettings settings, List<String> options, Path destination)

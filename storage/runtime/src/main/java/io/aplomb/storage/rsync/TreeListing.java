@@ -10,6 +10,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +29,12 @@ import java.util.stream.LongStream;
 public final class TreeListing {
     /** With more changes, a full run is about as fast. */
     private static final int MAX_CHANGES = 10_000;
+
+    /** Bounds the files whose contents a switchover compares although their times are equal. */
+    private static final int MAX_DOUBTFUL = MAX_CHANGES / 2;
+
+    /** The daily comparison of all contents has covered the changes before this time. */
+    private static final Duration DOUBTFUL_AGE = Duration.ofDays(2);
 
     private static final String ATTRIBUTES =
             "unix:mode,uid,gid,size,lastModifiedTime,ctime,isDirectory";
@@ -53,7 +62,7 @@ public final class TreeListing {
     public static TreeListing of(Path root, Optional<TreeListing> earlier)
             throws IOException, InterruptedException {
         Scan scan = new Scan(root, earlier);
-        scan.add(root);
+        scan.add(root, false);
         return new TreeListing(scan);
     }
 
@@ -67,7 +76,9 @@ public final class TreeListing {
 
     /**
      * Returns the relative paths of the files that are new or have changed since the earlier
-     * listing, percent-encoded (RFC 3986); empty if there is none, or too much has changed.
+     * listing, percent-encoded (RFC 3986); empty if there is none, or too much has changed. The
+     * second listing of a series also has the files that may have got other contents without
+     * another size or time.
      */
     public Optional<List<String>> changes() {
         return changes;
@@ -96,6 +107,7 @@ public final class TreeListing {
         private final List<String> changes = new ArrayList<>();
         private long digest;
         private boolean rootChanged;
+        private int doubtfulFiles;
 
         Scan(Path root, Optional<TreeListing> earlier) {
             this.root = root;
@@ -103,7 +115,7 @@ public final class TreeListing {
             this.earlier = earlier;
         }
 
-        void add(Path path) throws IOException, InterruptedException {
+        void add(Path path, boolean inDoubtfulDirectory) throws IOException, InterruptedException {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
@@ -126,15 +138,33 @@ public final class TreeListing {
                                                 + " "
                                                 + found.get("lastModifiedTime"));
                 digest += hash(copied);
-                addStamp(path, hash(copied + " " + found.get("ctime")));
+                boolean doubtful =
+                        !path.equals(root)
+                                && earlier.isEmpty()
+                                && (inDoubtfulDirectory || hasKeptItsTime(found));
+                // A file without a stamp counts as changed in the next listing.
+                if (directory || !doubtful || doubtfulFiles++ >= MAX_DOUBTFUL) {
+                    addStamp(path, hash(copied + " " + found.get("ctime")));
+                }
                 if (directory) {
-                    addChildren(path);
+                    addChildren(path, doubtful);
                 }
             } catch (NoSuchFileException | NotDirectoryException vanished) {
                 if (path.equals(root)) {
                     throw vanished;
                 }
             }
+        }
+
+        /**
+         * Returns whether a file has recently been renamed, or been given an earlier time. It can
+         * then have replaced one of the same size and time, which rsync takes for unchanged.
+         */
+        private static boolean hasKeptItsTime(Map<String, Object> found) {
+            return found.get("ctime") instanceof FileTime changed
+                    && found.get("lastModifiedTime") instanceof FileTime modified
+                    && changed.toInstant().isAfter(modified.toInstant().plusSeconds(1))
+                    && changed.toInstant().isAfter(Instant.now().minus(DOUBTFUL_AGE));
         }
 
         /**
@@ -163,13 +193,14 @@ public final class TreeListing {
          * Adds the entries of a directory. Each entry is examined at once, while a network file
          * system has its attributes cached.
          */
-        private void addChildren(Path directory) throws IOException, InterruptedException {
+        private void addChildren(Path directory, boolean doubtful)
+                throws IOException, InterruptedException {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
                 for (Path each : entries) {
                     if (!directory.equals(root)
                             || !(each.endsWith(RsyncClient.METADATA)
                                     || each.endsWith("lost+found"))) {
-                        add(each);
+                        add(each, doubtful);
                     }
                 }
             } catch (DirectoryIteratorException failed) {

@@ -45,14 +45,25 @@ class TreeListingTest {
 
     @Test
     void changes_nameOnlyWhatDiffersFromTheEarlierListing() throws Exception {
-        TreeListing before = list(source);
-        assertThat(before.changes()).isEmpty();
+        assertThat(list(source).changes()).isEmpty();
+        TreeListing before = TreeListing.of(source, Optional.of(list(source)));
         assertThat(TreeListing.of(source, Optional.of(before)).changes()).contains(List.of());
 
         write(source.resolve("2026/june/marks"), "17/20", 2);
 
         assertThat(TreeListing.of(source, Optional.of(before)).changes())
                 .contains(List.of("2026/june/marks"));
+    }
+
+    @Test
+    void firstChanges_nameTheFilesThatHaveKeptAnEarlierTime() throws Exception {
+        Files.writeString(source.resolve("ordinary"), "new");
+        Path moved = Files.createDirectory(source.resolve("moved"));
+        Files.writeString(moved.resolve("inside"), "new");
+        Files.setLastModifiedTime(moved, FileTime.fromMillis(0));
+
+        assertThat(TreeListing.of(source, Optional.of(list(source))).changes().orElseThrow())
+                .containsExactlyInAnyOrder("2026/june/marks", "2026/june/photo", "moved/inside");
     }
 
     @Test

@@ -43,7 +43,9 @@ final class CatchUp {
 
     synchronized void completed(String id, Duration duration) {
         base = id;
-        ready |= ++runs >= MAX_RUNS || duration.compareTo(SHORT_RUN) < 0;
+        runs++;
+        // The second run compares contents, which must not prolong the freeze.
+        ready |= runs >= MAX_RUNS || (runs > 1 && duration.compareTo(SHORT_RUN) < 0);
     }
 
     /** Makes the next run copy the whole tree. */
