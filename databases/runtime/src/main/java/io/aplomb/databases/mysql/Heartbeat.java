@@ -90,6 +90,7 @@ final class Heartbeat implements AutoCloseable {
             }
             if (row == PROBE_ROW) {
                 ScheduledEvents.record(current);
+                TimeZones.record(current);
             }
             current.execute(
                     "UPDATE aplomb.heartbeat SET at_ms = %d, beats = beats + 1 WHERE id = %d AND NOT @@global.read_only"

@@ -37,7 +37,7 @@ record ParameterOptions(Instance instance) {
                             + "|init_connect|innodb_(buffer_pool_size|lock_wait_timeout|strict_mode)"
                             + "|(interactive|lock_wait|wait)_timeout|local_infile|lower_case_table_names"
                             + "|max_(allowed_packet|(user_)?connections|(execution|statement)_time|join_size)"
-                            + "|require_secure_transport|sql_(mode|safe_updates|select_limit)|time_zone"
+                            + "|require_secure_transport|sql_(mode|safe_updates|select_limit)|(system_)?time_zone"
                             + "|(transaction|tx)_(isolation|read_only)");
 
     /**

@@ -71,7 +71,10 @@ final class Replica {
                                 obstacle,
                                 status.problem(),
                                 DiskSpace.of(instance.data().path()).problem(),
-                                admission.problem())
+                                admission.problem(),
+                                received.lastWriteMs() > 0 && TimeZones.differs(session)
+                                        ? TimeZones.PROBLEM
+                                        : "")
                         .filter(text -> !text.isEmpty())
                         .findFirst()
                         .orElse("");

@@ -2,6 +2,7 @@ package io.aplomb.databases.node;
 
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.model.Member;
+import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
@@ -88,13 +89,18 @@ final class MemberVerification {
     void checkSchema(ReplicaSet set, DatabaseServer server)
             throws IOException, InterruptedException {
         long nowMs = SystemClock.nowMs();
-        if (!set.primary().equals(environment.node())) {
+        // The primary's site does not know the members of a standby site.
+        boolean standby = set.phase() instanceof Phase.Standby;
+        if (!standby && !set.primary().equals(environment.node())) {
             schemaChanges = -1;
         } else if (nowMs >= nextSchemaCheckMs) {
             nextSchemaCheckMs = nowMs + SCHEMA_CHECK_INTERVAL_MS;
             long count = server.unsafeSchemaChanges();
             if (schemaChanges >= 0 && count > schemaChanges) {
-                List<String> nodes = set.replicas().stream().map(Member::node).toList();
+                List<String> nodes =
+                        standby
+                                ? List.of(environment.node())
+                                : set.replicas().stream().map(Member::node).toList();
                 store.verifications()
                         .update(state -> state.withRequests(nodes, System.currentTimeMillis()));
                 nextSchemaCheckMs = nowMs + SCHEMA_REQUEST_INTERVAL_MS;

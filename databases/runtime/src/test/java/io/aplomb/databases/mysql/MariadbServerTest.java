@@ -159,6 +159,21 @@ final class MariadbServerTest extends EngineScenarios {
     }
 
     @Test
+    void aReplicaInAnotherTimeZone_reportsThat() throws Exception {
+        TestNode replica = replicas().getLast();
+        primary().server().probe(Polling.LIMIT, Polling.LIMIT);
+        awaitValue(replica, "SELECT COUNT(*) FROM aplomb.heartbeat", "3");
+        assertThat(((Observation.Replica) replica.server().observe()).problem()).isEmpty();
+        try (Session administrator = replica.administrator()) {
+            administrator.execute("SET GLOBAL time_zone = '+09:13'");
+            String problem = ((Observation.Replica) replica.server().observe()).problem();
+            administrator.execute("SET GLOBAL time_zone = SYSTEM");
+
+            assertThat(problem).contains("time zone");
+        }
+    }
+
+    @Test
     void aMemoryTableThatIsUpdatedCostsOneClone_andThenKeepsItsRows() throws Exception {
         TestNode replica = replicas().getLast();
         String hits = "SELECT SUM(hits) FROM app.visits";
