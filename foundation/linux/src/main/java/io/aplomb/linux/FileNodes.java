@@ -27,6 +27,14 @@ public final class FileNodes {
     private static final MethodHandle LGETXATTR =
             longFunction("lgetxattr", ADDRESS, ADDRESS, ADDRESS, JAVA_LONG);
 
+    private static final MethodHandle STATFS = intFunction("statfs", ADDRESS, ADDRESS);
+
+    /** The size of struct statfs on 64-bit systems, and the indexes of f_files and f_ffree. */
+    private static final int STATFS_LONGS = 15;
+
+    private static final int F_FILES = 5;
+    private static final int F_FFREE = 6;
+
     private FileNodes() {}
 
     /** Creates a symbolic link whose target is not normalized (symlink(2)). */
@@ -88,6 +96,20 @@ public final class FileNodes {
                 throw failed;
             }
             return new byte[0];
+        }
+    }
+
+    /** Returns the used inodes of a file system in whole percent; 0 without a limit (statfs(2)). */
+    public static int usedInodesPercent(byte[] path) throws SystemCallException {
+        try (Arena buffers = Arena.ofConfined()) {
+            MemorySegment result = buffers.allocate(JAVA_LONG, STATFS_LONGS);
+            Libc.call(
+                    "statfs",
+                    (arena, state) -> (int) STATFS.invokeExact(state, text(arena, path), result));
+            long all = result.getAtIndex(JAVA_LONG, F_FILES);
+            return all <= 0
+                    ? 0
+                    : (int) (100.0 * (all - result.getAtIndex(JAVA_LONG, F_FFREE)) / all);
         }
     }
 

@@ -48,7 +48,7 @@ public record BrickEvent(Kind kind, String node, String text) {
                         new BrickEvent(
                                 now.isFull() ? Kind.BRICK_FULL : Kind.BRICK_HAS_SPACE,
                                 node,
-                                "%s is %d %% full".formatted(brick.path(), now.usedPercent())));
+                                brick.path() + " " + now.describeUse()));
             }
             if (isNew(before, now, BrickReport::splitFiles)) {
                 events.add(

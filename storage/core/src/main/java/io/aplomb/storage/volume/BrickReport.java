@@ -12,6 +12,7 @@ import java.util.Set;
  * @param stalledFiles the first few pending files, if healing makes no progress
  * @param protections those that are in force
  * @param healSecondsLeft the estimated time for the pending heals; 0 if it is unknown
+ * @param inodesPercent the used part of the file system's inodes
  */
 public record BrickReport(
         String brick,
@@ -23,7 +24,8 @@ public record BrickReport(
         List<String> stalledFiles,
         Set<Protection> protections,
         DiskFault diskFault,
-        long healSecondsLeft) {
+        long healSecondsLeft,
+        int inodesPercent) {
     /** The use from which a brick counts as nearly full. Gluster refuses writes at 99 %. */
     static final int FULL_PERCENT = 95;
 
@@ -42,7 +44,17 @@ public record BrickReport(
     /** Returns the report of a brick whose files cannot be examined. */
     public static BrickReport of(Brick brick, BrickState state) {
         return new BrickReport(
-                brick.name(), state, 0, 0, 0, List.of(), List.of(), Set.of(), DiskFault.UNKNOWN, 0);
+                brick.name(),
+                state,
+                0,
+                0,
+                0,
+                List.of(),
+                List.of(),
+                Set.of(),
+                DiskFault.UNKNOWN,
+                0,
+                0);
     }
 
     /** Returns a copy with another state. */
@@ -57,7 +69,8 @@ public record BrickReport(
                 stalledFiles,
                 protections,
                 diskFault,
-                healSecondsLeft);
+                healSecondsLeft,
+                inodesPercent);
     }
 
     /** Returns a copy that includes heals of which Gluster has no record. */
@@ -72,7 +85,8 @@ public record BrickReport(
                 stalledFiles,
                 protections,
                 diskFault,
-                healSecondsLeft);
+                healSecondsLeft,
+                inodesPercent);
     }
 
     /** Returns a copy with other protections. */
@@ -87,7 +101,8 @@ public record BrickReport(
                 stalledFiles,
                 changed,
                 diskFault,
-                healSecondsLeft);
+                healSecondsLeft,
+                inodesPercent);
     }
 
     /** Returns a copy with another verdict on the disk. */
@@ -102,7 +117,8 @@ public record BrickReport(
                 stalledFiles,
                 protections,
                 changed,
-                healSecondsLeft);
+                healSecondsLeft,
+                inodesPercent);
     }
 
     /** Returns a copy with the files that block healing. There are none if nothing is pending. */
@@ -119,7 +135,8 @@ public record BrickReport(
                         stalled,
                         protections,
                         diskFault,
-                        healSecondsLeft);
+                        healSecondsLeft,
+                        inodesPercent);
     }
 
     /** Returns a copy with another estimate. There is none if nothing is pending. */
@@ -134,7 +151,8 @@ public record BrickReport(
                 stalledFiles,
                 protections,
                 diskFault,
-                pending == 0 ? 0 : seconds);
+                pending == 0 ? 0 : seconds,
+                inodesPercent);
     }
 
     /** Returns whether the brick serves. */
@@ -156,8 +174,18 @@ public record BrickReport(
         return usedPercent() >= FULL_PERCENT;
     }
 
-    /** Returns the used part of the file system, in whole percent. */
+    /**
+     * Returns the used part of the file system's space or inodes, whichever is greater, in percent.
+     */
     long usedPercent() {
-        return sizeBytes == 0 ? 0 : 100 * (sizeBytes - freeBytes) / sizeBytes;
+        return Math.max(
+                inodesPercent, sizeBytes == 0 ? 0 : 100 * (sizeBytes - freeBytes) / sizeBytes);
+    }
+
+    /** Describes the {@link #usedPercent}, as the end of a sentence about the brick. */
+    String describeUse() {
+        return inodesPercent == usedPercent() && inodesPercent > 0
+                ? "has used %d %% of its inodes".formatted(inodesPercent)
+                : "is %d %% full".formatted(usedPercent());
     }
 }

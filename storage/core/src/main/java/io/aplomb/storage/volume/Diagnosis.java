@@ -186,7 +186,7 @@ public final class Diagnosis {
                     add(
                             "brick-full",
                             false,
-                            name + " is %d %% full".formatted(report.usedPercent()),
+                            name + " " + report.describeUse(),
                             brick.arbiter()
                                     ? "free some space on its file system"
                                     : "delete files, enlarge its file system, or add bricks: aplomb volume grow %s --disk DIRECTORY");

@@ -85,6 +85,7 @@ public final class VolumeCodec {
                 .setDiskFault(DISK_FAULTS.write(it.diskFault()))
                 .setSizeBytes(it.sizeBytes())
                 .setFreeBytes(it.freeBytes())
+                .setInodesPercent(it.inodesPercent())
                 .addAllSplitFiles(it.splitFiles())
                 .addAllStalledFiles(it.stalledFiles())
                 .addAllProtections(
@@ -121,6 +122,7 @@ public final class VolumeCodec {
                         .map(PROTECTIONS::read)
                         .collect(Collectors.toSet()),
                 DISK_FAULTS.read(it.getDiskFault()),
-                it.getHealSecondsLeft());
+                it.getHealSecondsLeft(),
+                it.getInodesPercent());
     }
 }

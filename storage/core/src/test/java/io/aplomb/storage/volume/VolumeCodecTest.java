@@ -66,6 +66,7 @@ final class VolumeCodecTest {
                             List.of("/stalled"),
                             Set.of(Protection.values()),
                             DiskFault.UNKNOWN,
+                            0,
                             0));
         }
         Definition definition =

@@ -59,6 +59,7 @@ class VolumeDecisionsTest {
                                 List.of(),
                                 PROTECTED,
                                 DiskFault.UNKNOWN,
+                                0,
                                 0)));
     }
 
@@ -401,6 +402,7 @@ class VolumeDecisionsTest {
                                 List.of(),
                                 PROTECTED,
                                 DiskFault.UNKNOWN,
+                                0,
                                 0)));
     }
 
@@ -424,6 +426,28 @@ class VolumeDecisionsTest {
                 .isFalse();
         assertThat(watch.takeReport(full.report(A), filled(full, A, 92).report(A), 60_000))
                 .isTrue();
+    }
+
+    @Test
+    void brickWithoutInodes_isFullDespiteItsFreeSpace() {
+        BrickReport report =
+                new BrickReport(
+                        A.name(),
+                        ONLINE,
+                        0,
+                        100,
+                        90,
+                        List.of(),
+                        List.of(),
+                        PROTECTED,
+                        DiskFault.UNKNOWN,
+                        0,
+                        96);
+
+        assertThat(BrickEvent.between(HEALTHY, HEALTHY.withReports(List.of(report))))
+                .containsExactly(
+                        new BrickEvent(
+                                BrickEvent.Kind.BRICK_FULL, "a", "/b has used 96 % of its inodes"));
     }
 
     @Test

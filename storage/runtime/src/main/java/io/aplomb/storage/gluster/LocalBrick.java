@@ -2,6 +2,7 @@ package io.aplomb.storage.gluster;
 
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.FileNodes;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
@@ -96,7 +97,8 @@ public record LocalBrick(String volume, Brick brick) {
                 List.of(),
                 protections(),
                 DiskFault.UNKNOWN,
-                0);
+                0,
+                FileNodes.usedInodesPercent(BrickFiles.bytes(root())));
     }
 
     /**
