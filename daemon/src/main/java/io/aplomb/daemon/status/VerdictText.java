@@ -72,6 +72,9 @@ public final class VerdictText {
     }
 
     private static String condition(PlatformVerdict verdict) {
+        if (verdict.isBeingSetUp()) {
+            return "is being set up";
+        }
         String redundancy =
                 switch (verdict.redundancy()) {
                     case REDUNDANT -> ", and is redundant";

@@ -74,7 +74,32 @@ final class Election implements Candidates {
             Kind kind = hasHandedOver() ? Kind.SWITCHOVER : Kind.FAILOVER;
             return promoted(winner.get(), nextVoters(winner.get()), kind);
         }
+        Optional<String> recent = recentReplica();
+        if (recent.isPresent()) {
+            return promoted(recent.get(), Set.of(), Kind.FORCED_FAILOVER);
+        }
         return mayRestart() ? restarted() : set;
+    }
+
+    /**
+     * Returns the replica that replaces an asynchronous primary which cannot start any more, as
+     * with a damaged file. It need not be a voter, but it lacks no more than a voter can after a
+     * crash.
+     */
+    private Optional<String> recentReplica() {
+        if (!set.settings().engine().isAsynchronous() || !hasFailedTwiceToRestart()) {
+            return Optional.empty();
+        }
+        long oldestMs =
+                Explanation.lastWritePossibleMs(set)
+                        - set.settings().duration(Option.REPLICA_TIMEOUT).toMillis();
+        return mostAdvancedReplica()
+                .map(set::member)
+                .filter(
+                        each ->
+                                each.canBePromoted()
+                                        && position(each).lastWriteMs() > Math.max(0, oldestMs))
+                .map(Member::node);
     }
 
     /** Returns the best replica that has every acknowledged write, if one is known. */

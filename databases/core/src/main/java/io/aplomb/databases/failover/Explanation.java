@@ -204,7 +204,7 @@ public final class Explanation {
     }
 
     /** Returns the time of the first failure since the set last served. */
-    private static long lastWritePossibleMs(ReplicaSet set) {
+    static long lastWritePossibleMs(ReplicaSet set) {
         return set.history().reversed().stream()
                 .takeWhile(each -> each.kind() != HistoryEntry.Kind.SERVING)
                 .filter(each -> each.kind() == HistoryEntry.Kind.PRIMARY_LOST)

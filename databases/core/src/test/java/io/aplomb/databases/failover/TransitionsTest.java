@@ -279,6 +279,28 @@ class TransitionsTest {
         assertThat(Explanation.of(set, false, 0)).anyMatch(line -> line.contains("failed twice"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"VALKEY, 99000, b", "VALKEY, 90000, a", "POSTGRESQL, 99000, a"})
+    void primaryThatCannotStart_isReplacedWithoutAVoter_onlyByARecentValkey(
+            Engine engine, long lastWriteMs, String primary) throws Exception {
+        set =
+                set.with(new Settings("db", engine, Map.of()))
+                        .with(new Voters(Set.of(), false, Position.START));
+        Facts facts = new Facts(sessions, false, 100_000, Election.HOLD_OFF_MS);
+        for (String reason : List.of("it has exited", "a damaged file", "a damaged file")) {
+            set = Transitions.apply(set, new Change.Restartable(set.epoch()), facts);
+            set = Transitions.apply(set, new Change.PrimaryFailed(set.epoch(), reason), facts);
+        }
+
+        set =
+                Transitions.apply(
+                        set,
+                        new Change.Frozen("b", set.epoch(), new Position(7, "7", lastWriteMs)),
+                        facts);
+
+        assertThat(set.primary()).isEqualTo(primary);
+    }
+
     @Test
     void switchover_ofAPrimaryWithAProblem_leavesAVoterThatCanBePromoted() throws Exception {
         apply(new Change.Report("a", 1, State.JOINING, "a failover empties the unlogged tables"));

@@ -149,6 +149,23 @@ record DataDirectory(Installation installation) {
         }
     }
 
+    /**
+     * Removes a postmaster.pid with which no server would start: one that a power failure has left
+     * empty, or whose number another program has now. No server may be running.
+     */
+    void removeStaleLock() throws IOException, InterruptedException {
+        Path lock = resolve("postmaster.pid");
+        String pid = installation.account().read(lock).lines().findFirst().orElse("");
+        boolean stale =
+                !pid.matches("-?\\d{1,9}")
+                        || ProcessTable.running(Math.abs(Integer.parseInt(pid)))
+                                .filter(each -> !isServerProcess(each))
+                                .isPresent();
+        if (stale && Files.exists(lock)) {
+            String _ = installation.account().run("rm", "-f", "--", lock.toString());
+        }
+    }
+
     /** Returns whether a process belongs to the server. All of them work in the data directory. */
     boolean isServerProcess(ProcessStatus process) {
         Path proc = Path.of("/proc/" + process.pid());

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -217,6 +218,7 @@ final class Instance implements AutoCloseable {
     void start(Map<String, String> upstream, Quorum quorum, String user)
             throws IOException, InterruptedException {
         kill();
+        data.removeStaleLock();
         ensureInstalled();
         Map<String, String> parameters = new HashMap<>(upstream);
         parameters.put(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum));
@@ -306,10 +308,10 @@ final class Instance implements AutoCloseable {
 
     /**
      * Returns whether the server has refused the login itself. SQLSTATE class 28 is "invalid
-     * authorization specification".
+     * authorization specification", and class 3D is "invalid catalog name".
      */
     static boolean isPermanent(IOException refused) {
-        return Session.sqlState(refused).startsWith("28");
+        return Session.sqlState(refused).matches("(28|3D).*");
     }
 
     private String lastError() {
@@ -358,6 +360,7 @@ final class Instance implements AutoCloseable {
     /** Does a fast shutdown, in which a commit that waits for a replica gets no answer. */
     void stop() throws IOException, InterruptedException {
         close();
+        Optional<PackagedUnit> unit = packagedUnit();
         if (isRunning()) {
             processes.signal(SIGINT);
             // Other clients have a second to read the end of the log. A sender whose client does
@@ -370,7 +373,13 @@ final class Instance implements AutoCloseable {
                                 endForeignSenders();
                             });
         }
-        kill();
+        kill(unit);
+    }
+
+    private Optional<PackagedUnit> packagedUnit() {
+        return installation.account().switched() && isRunning()
+                ? processes.pid().stream().boxed().findFirst().flatMap(PackagedUnit::of)
+                : Optional.empty();
     }
 
     /**
@@ -392,8 +401,15 @@ final class Instance implements AutoCloseable {
     }
 
     void kill() throws IOException, InterruptedException {
+        kill(packagedUnit());
+    }
+
+    private void kill(Optional<PackagedUnit> unit) throws IOException, InterruptedException {
         if (!processes.kill(installation.account(), data::isServerProcess)) {
             throw new IOException("the server's processes do not exit; its disk may be hung");
+        }
+        if (unit.isPresent()) {
+            unit.get().stop();
         }
     }
 

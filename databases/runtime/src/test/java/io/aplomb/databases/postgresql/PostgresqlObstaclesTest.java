@@ -377,6 +377,21 @@ final class PostgresqlObstaclesTest {
     }
 
     @Test
+    void aLockFileThatIsEmptyOrNamesAnotherProgram_doesNotPreventTheStart() throws Exception {
+        Process other = new ProcessBuilder(account.command(List.of("sleep", "600"))).start();
+        try {
+            for (String text : List.of("", other.pid() + "\n")) {
+                replica.server().stop();
+                account.write(replica.data().resolve("postmaster.pid"), text);
+                follow(Member.Request.NONE);
+            }
+            assertThat(other.isAlive()).isTrue();
+        } finally {
+            other.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
     void allParametersReset_areRestored() throws Exception {
         primary.query("ALTER SYSTEM RESET ALL");
         PostgresqlServer other = PostgresqlServer.open(primary.environment());

@@ -67,6 +67,14 @@ public record PlatformVerdict(
         parts = List.copyOf(parts);
     }
 
+    /** Returns whether there is no outage only because a first database has no clients yet. */
+    public boolean isBeingSetUp() {
+        return state == ServiceState.SERVING
+                && problems.stream().anyMatch(each -> each.kind() == ProblemKind.DATABASE_DOWN)
+                && parts.stream()
+                        .noneMatch(each -> each.state().equals(ServiceState.SERVING.toString()));
+    }
+
     /** Returns the verdict on a snapshot. Pure. */
     public static PlatformVerdict of(PlatformSnapshot snapshot) {
         Facts facts = new Facts(snapshot);
