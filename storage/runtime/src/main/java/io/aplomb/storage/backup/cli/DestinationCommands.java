@@ -68,7 +68,13 @@ final class DestinationCommands {
     }
 
     static int exportKey(BackupCall call) throws CommandFailure, IOException, InterruptedException {
-        List<Destination> all = call.catalog().destinations();
+        List<String> used =
+                call.catalog().jobs().stream().map(job -> job.settings().destination()).toList();
+        // A destination stays when its jobs have moved to another.
+        List<Destination> all =
+                call.catalog().destinations().stream()
+                        .filter(each -> used.isEmpty() || used.contains(each.name()))
+                        .toList();
         if (call.operand(0).isEmpty() && all.size() != 1) {
             throw CommandFailure.because(
                     "name a destination; the cluster has " + all.size(),

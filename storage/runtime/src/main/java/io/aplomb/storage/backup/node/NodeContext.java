@@ -96,6 +96,10 @@ public record NodeContext(
 
     /** Returns the node that reads a source now, or empty if none can. */
     public Optional<String> reader(Source source) {
+        return readers(source).stream().findFirst();
+    }
+
+    private List<String> readers(Source source) {
         List<String> nodes =
                 switch (source) {
                     case Source.Database(String set) ->
@@ -106,16 +110,22 @@ public record NodeContext(
                     case Source.Directory directory -> directory.nodes();
                     case Source.Cluster _ -> workers();
                 };
-        return nodes.stream().filter(node.state()::isUp).findFirst();
+        return nodes.stream().filter(node.state()::isUp).toList();
     }
 
     /**
      * Returns the node that makes a job's next backup. For a database, that is a replica if
-     * possible. After a failure, the primary and the replica take turns, in case only one of them
-     * is at fault.
+     * possible. After a failure, the nodes that have the same data take turns, in case only one of
+     * them is at fault.
      */
     public Optional<String> copier(Job job) {
         Source source = job.settings().source();
+        if (source instanceof Source.SharedVolume || source instanceof Source.Cluster) {
+            List<String> all = readers(source);
+            return all.stream()
+                    .skip(job.attempts().failures() % Math.max(1, all.size()))
+                    .findFirst();
+        }
         return source instanceof Source.Database(String set) && job.attempts().failures() % 2 == 0
                 ? databases.replica(set).filter(node.state()::isUp).or(() -> reader(source))
                 : reader(source);
