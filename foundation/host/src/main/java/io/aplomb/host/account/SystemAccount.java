@@ -100,7 +100,7 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
 
     /**
      * Creates a directory and its parents unless they exist, each as the account that controls its
-     * parent and with mode 0755, restricted by the umask.
+     * parent and with mode 0755. The umask restricts only that of another account's directories.
      *
      * @return the account that controls the directory
      */
@@ -183,6 +183,8 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
                     directory,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString(permissions)));
+            // The umask has restricted the mode.
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(permissions));
         } catch (FileAlreadyExistsException exists) {
             if (!Files.isDirectory(directory)) {
                 throw exists;

@@ -39,6 +39,12 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                     value.at(), "the name '%s' is reserved".formatted(name), "choose another name");
         }
         checkKeys();
+        if (value.text("command").orElse("").matches("\\s*\\w+=.*")) {
+            yaml.error(
+                    value.at("command"),
+                    "the command is not run by a shell, so it cannot begin with a variable",
+                    "move the variable to 'environment', or put 'env' before it");
+        }
         List<String> on = machines.nodes(value, "on");
         for (Value spare : value.items("spare")) {
             if (!on.contains(spare.text())) {

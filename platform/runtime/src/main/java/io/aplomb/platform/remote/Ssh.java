@@ -9,9 +9,12 @@ import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.platform.apply.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,7 +93,15 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
      */
     public String output(List<String> command, Input input)
             throws IOException, InterruptedException {
-        return collect("ssh to " + machine, remote(command, false), input);
+        String text = collect("ssh to " + machine, remote(delimited(command), false), input);
+        return text.substring(text.indexOf('\0') + 1);
+    }
+
+    /** The account's profile may print text, which a null character separates from the output. */
+    private static List<String> delimited(List<String> command) {
+        return Stream.concat(
+                        Stream.of("sh", "-c", "printf '\\0'; exec \"$@\"", "sh"), command.stream())
+                .toList();
     }
 
     /**
@@ -108,13 +119,23 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         boolean terminal = Terminal.exists();
         String mark = "SSH_APLOMB_COMMAND=" + UUID.randomUUID();
         List<String> marked = Stream.concat(Stream.of("env", mark), command.stream()).toList();
-        ProcessBuilder builder = remote(marked, terminal).inheritIO();
+        boolean captured = !terminal && !TerminalRelay.isOutputATerminal();
+        ProcessBuilder builder =
+                remote(captured ? delimited(marked) : marked, terminal).inheritIO();
         builder.command().addAll(1, options);
         // After Ctrl-C, ssh must remain until the command has ended.
         builder.command().addAll(0, List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
         // Without a terminal of its own, the command cannot know that its output reaches one.
-        Process process = (terminal ? builder : TerminalRelay.redirectOutput(builder)).start();
+        if (captured) {
+            builder.redirectOutput(Redirect.PIPE).redirectError(Redirect.PIPE);
+        } else if (!terminal) {
+            TerminalRelay.redirectOutput(builder);
+        }
+        Process process = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(process, mark)));
+        if (captured) {
+            return relay(process, new FileOutputStream(FileDescriptor.out));
+        }
         return terminal ? process.waitFor() : TerminalRelay.copyOutput(process);
     }
 
@@ -127,25 +148,33 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
     public void download(List<String> command, OutputStream out)
             throws IOException, InterruptedException {
         ProcessBuilder builder =
-                remote(script("printf '\\0'; exec \"$@\"", command), false)
+                remote(delimited(script("exec \"$@\"", command)), false)
                         .redirectInput(new File("/dev/null"));
         builder.command().add(1, "-C");
         Process process = builder.start();
-        try (InputStream output = process.getInputStream()) {
-            Thread errors = Thread.ofPlatform().daemon().start(() -> showErrors(process));
-            // The account's profile may print text before the null character.
-            for (int count = 0; count < MAX_OUTPUT_BYTES && output.read() > 0; ) {
-                count++;
-            }
-            output.transferTo(out);
-            int status = process.waitFor();
-            boolean _ = errors.join(END_LIMIT);
+        try {
+            int status = relay(process, out);
             if (status != 0) {
                 throw new IOException(
                         "the command on %s has failed with status %d".formatted(machine, status));
             }
         } finally {
             process.destroy();
+        }
+    }
+
+    /** Copies the output of a {@link #delimited} command, and returns its exit code. */
+    private static int relay(Process process, OutputStream out)
+            throws IOException, InterruptedException {
+        try (InputStream output = process.getInputStream()) {
+            Thread errors = Thread.ofPlatform().daemon().start(() -> showErrors(process));
+            for (int count = 0; count < MAX_OUTPUT_BYTES && output.read() > 0; ) {
+                count++;
+            }
+            output.transferTo(out);
+            int status = process.waitFor();
+            boolean _ = errors.join(END_LIMIT);
+            return status;
         }
     }
 

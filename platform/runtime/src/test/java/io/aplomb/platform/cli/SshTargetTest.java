@@ -118,13 +118,13 @@ class SshTargetTest {
     void arguments_passBothShellsUnchanged_withSudoForAnotherAccount() throws Exception {
         program("ssh", "while [ \"$1\" != -- ]; do shift; done; exec sh -c \"$3\"");
         program("id", "echo 1000");
-        program("sudo", "printf sudo; shift 2; exec \"$@\"");
+        program("sudo", "shift 2; \"$@\"; printf sudo");
         List<String> arguments = List.of("a b", "", "it's", "$(id)", "`id`;\n*", "\\\"", "-n");
         List<String> command = new ArrayList<>(List.of("printf", "[%s]"));
         command.addAll(arguments);
 
         assertThat(new Ssh("n1", "n1", environment()).output(command, Ssh.Input.NONE))
-                .isEqualTo("sudo[" + String.join("][", arguments) + "]");
+                .isEqualTo("[" + String.join("][", arguments) + "]sudo");
     }
 
     @Test
