@@ -122,9 +122,8 @@ record DataChecks(Facts facts, Problems problems) {
             detail.add(member.node() + " " + (primary ? "primary" : member.state().toString()));
         }
         for (DatabaseMember member : absent) {
-            Impact impact = member.state() == MemberState.STOPPED ? Impact.WARNING : Impact.NOTICE;
             problems.add(
-                            impact,
+                            Impact.WARNING,
                             ProblemKind.DATABASE_MEMBER_STATE,
                             name,
                             member.node(),
@@ -207,7 +206,8 @@ record DataChecks(Facts facts, Problems problems) {
             }
         }
         if (volume.state() != VolumeState.HEALTHY && volume.state() != VolumeState.UNMANAGED) {
-            problems.add(Impact.NOTICE, ProblemKind.VOLUME_STATE, name, volume.state())
+            // Whoever waits for OK before the next reboot must wait for the heals.
+            problems.add(Impact.WARNING, ProblemKind.VOLUME_STATE, name, volume.state())
                     .onMachines(
                             volume.bricks().stream()
                                     .filter(brick -> brick.state() != CopyState.ONLINE)

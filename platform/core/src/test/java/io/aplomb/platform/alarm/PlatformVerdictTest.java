@@ -33,7 +33,7 @@ class PlatformVerdictTest {
     @Test
     void lostMachine_isOneProblem_thatHidesNoOutage() {
         platform.lost.add("b");
-        String machine = "node-offline database-alone volume instance-stopped volume-state";
+        String machine = "node-offline database-alone volume volume-state instance-stopped";
         assertThat(verdict()).isEqualTo("serving not-redundant; " + machine);
 
         platform.setServers("DOWN");
@@ -48,7 +48,7 @@ class PlatformVerdictTest {
 
         assertThat(verdict())
                 .isEqualTo(
-                        "serving not-redundant; node-excluded database-alone volume instance-stopped volume-state");
+                        "serving not-redundant; node-excluded database-alone volume volume-state instance-stopped");
         assertThat(PlatformVerdict.of(platform.snapshot()).problems().getFirst().text())
                 .endsWith("many packets are lost");
     }
@@ -107,6 +107,12 @@ class PlatformVerdictTest {
                 .map(problem -> problem.kind() + " " + problem.machine())
                 .containsExactly(
                         "database-alone b", "database-member-state b", "instance-removed a");
+        assertThat(PlatformVerdict.of(platform.snapshot()).shortfalls())
+                .as("a copy that lags must keep the status from OK")
+                .noneMatch(
+                        problem ->
+                                problem.kind() == ProblemKind.DATABASE_MEMBER_STATE
+                                        && problem.impact() == PlatformProblem.Impact.NOTICE);
     }
 
     @Test
@@ -143,7 +149,7 @@ class PlatformVerdictTest {
         platform.serverStates.put("a", "UP 1/2");
         assertThat(verdict())
                 .isEqualTo(
-                        "serving not-redundant; node-offline database-alone volume server-down volume-state; servers-failing");
+                        "serving not-redundant; node-offline database-alone volume volume-state server-down; servers-failing");
     }
 
     @Test

@@ -93,7 +93,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             case PlatformOperation.ConfigureSet it ->
                     cluster.databases().configure(it.set(), it.options());
             case PlatformOperation.OwnDirectory it ->
-                    cluster.machine(it.machine()).own(it.path(), it.owners());
+                    cluster.machine(it.machine()).own(it.path(), it.owners(), isRestored(it));
             case PlatformOperation.CreateFile it ->
                     cluster.machine(it.machine()).createFile(it.path());
             case PlatformOperation.ScheduleJob it -> schedule(it);
@@ -139,6 +139,16 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
             cluster.databases().resetPasswords(spec.job());
         }
         return outcome;
+    }
+
+    /**
+     * Returns whether a running rebuild has restored a directory, with its former owner's number.
+     */
+    private boolean isRestored(PlatformOperation.OwnDirectory directory) throws IOException {
+        Journal journal = new Observer(cluster).journal();
+        return directory.key().startsWith(PlatformOperation.OwnDirectory.SHARED_KEY)
+                && journal.find(PlatformOperation.Restore.key(DataOperations.FILES_JOB)).isPresent()
+                && journal.find(PlatformOperation.EndRebuild.KEY).isEmpty();
     }
 
     private void schedule(PlatformOperation.ScheduleJob schedule)

@@ -106,6 +106,21 @@ final class LocalSystem {
         }
     }
 
+    /** Implements {@link MachineClient#own}. */
+    static void own(MachineClient.Ownership request) throws IOException {
+        Path directory = request.directory();
+        if (request.restored() && Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+            SystemAccount owner = firstExisting(request.accounts());
+            int former = (int) Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+            if (former != 0 && former != owner.uid()) {
+                throw new IOException(
+                        "the restored files belong to the user number %d, but %s has %d here; run 'chown -hR --from=%1$d %2$s: %4$s', and repeat the rebuild"
+                                .formatted(former, owner.name(), owner.uid(), directory));
+            }
+        }
+        own(directory, request.accounts());
+    }
+
     /**
      * Creates a directory for the first of the accounts that exists. A directory of root's holds
      * those of other accounts, which must be able to pass through it.

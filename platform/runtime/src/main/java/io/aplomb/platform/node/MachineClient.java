@@ -150,7 +150,7 @@ public record MachineClient(Transport transport, String machine) {
 
     record NewAccount(String name, int id) {}
 
-    record Ownership(Path directory, List<String> accounts) {}
+    record Ownership(Path directory, List<String> accounts, boolean restored) {}
 
     record SecretFile(Path file, String text, List<String> readers) {}
 
@@ -290,9 +290,12 @@ public record MachineClient(Transport transport, String machine) {
     /**
      * Creates a directory if necessary, and gives it to the first of the accounts that exists,
      * alone.
+     *
+     * @param restored whether it has come from a backup, and must have that account's number
+     *     already
      */
-    public void own(String directory, List<String> accounts) throws IOException {
-        transport.run(machine, OWN, new Ownership(Path.of(directory), accounts));
+    public void own(String directory, List<String> accounts, boolean restored) throws IOException {
+        transport.run(machine, OWN, new Ownership(Path.of(directory), accounts, restored));
     }
 
     /** Creates an empty file, unless something of that name exists. */

@@ -53,9 +53,7 @@ public final class PlatformService implements DaemonService {
                 .onVoid(
                         MachineClient.ACCOUNT,
                         account -> Accounts.create(account.name(), account.id()))
-                .onVoid(
-                        MachineClient.OWN,
-                        request -> LocalSystem.own(request.directory(), request.accounts()))
+                .onVoid(MachineClient.OWN, LocalSystem::own)
                 .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
                 .onVoid(MachineClient.SECRET_FILE, LocalSystem::createSecretFile)
                 .on(MachineClient.CHECK, page -> new MachineClient.Problem(LocalSystem.check(page)))

@@ -378,6 +378,22 @@ class ReleasesTest {
 
     @Test
     @SystemTest
+    void restoredDirectory_ofAnotherUserNumber_isRefusedWithTheRemedy() throws Exception {
+        RequiredPrivileges.root();
+        Path uploads = Files.createDirectory(directory.resolve("uploads"));
+        Files.setAttribute(uploads, "unix:uid", 900);
+
+        assertThatThrownBy(
+                        () ->
+                                LocalSystem.own(
+                                        new MachineClient.Ownership(
+                                                uploads, List.of("nobody"), true)))
+                .hasMessageContaining("chown -hR --from=900 nobody: " + uploads);
+        assertThat(Files.getAttribute(uploads, "unix:uid")).isEqualTo(900);
+    }
+
+    @Test
+    @SystemTest
     void build_runsAsTheAccount_andIsPrunedWithoutFollowingItsLinks() throws Exception {
         RequiredPrivileges.root();
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -35,7 +35,8 @@ public final class Schedule {
         }
         long offsetMs = LocalTime.parse(settings.text(JobOption.AT)).toSecondOfDay() * 1000L;
         long slotMs = nowMs - Math.floorMod(nowMs - offsetMs, everyMs.getAsLong());
-        return lacksBase(job)
+        return job.attempts().failures() > 0
+                || lacksBase(job)
                 || lacksIncluded(job)
                 || job.lastVerified()
                         .filter(

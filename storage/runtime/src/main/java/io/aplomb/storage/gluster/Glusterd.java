@@ -61,6 +61,8 @@ public final class Glusterd {
 
     private static void start() throws IOException, InterruptedException {
         if (hasSystemd()) {
+            // Debian's unit allows only six starts in an hour.
+            var _ = Program.SYSTEMCTL.attempt(List.of("reset-failed", "glusterd"));
             Program.SYSTEMCTL.run("start", "glusterd");
         } else {
             Program.GLUSTERD.run("-p", PID_FILE.toString());
