@@ -450,7 +450,8 @@ final class ValkeyServerTest {
         Path data = directory.resolve("n1");
         Object owner = Files.getAttribute(data, "unix:uid");
         assertThat(first.observe()).isInstanceOf(Observation.Primary.class);
-        try (ValkeyConnection administrator = new Instance(nodes.get("n1")).connectSeparately()) {
+        try (ValkeyConnection administrator =
+                new Instance(Objects.requireNonNull(nodes.get("n1"))).connectSeparately()) {
             Files.setAttribute(data, "unix:uid", 0);
             assertThatThrownBy(() -> administrator.call("BGREWRITEAOF"))
                     .isInstanceOf(IOException.class);

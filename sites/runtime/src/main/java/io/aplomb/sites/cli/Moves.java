@@ -51,6 +51,12 @@ final class Moves {
 
     private static final long VERDICT_POLL_MS = 250;
 
+    /**
+     * The amount by which a database's lag can be too small. The primary's heartbeat, its
+     * observation and that of the replica can each be a second old.
+     */
+    private static final long LAG_ERROR_MS = 3_000;
+
     private Moves() {}
 
     /**
@@ -356,6 +362,7 @@ final class Moves {
         List<SiteCopy> data =
                 call.sites().member().measureNow(site).stream()
                         .filter(SiteStatuses::isData)
+                        .map(Moves::withGreatestLag)
                         .toList();
         for (SiteCopy each : data) {
             call.progress(
@@ -445,5 +452,15 @@ final class Moves {
                     "nothing was changed",
                     "  make sure that %s is off, and then add: --confirm off:%1$s".formatted(peer));
         }
+    }
+
+    /**
+     * An administrator enters the writes after the announced time again, so it must not be late.
+     */
+    private static SiteCopy withGreatestLag(SiteCopy copy) {
+        return copy.kind().equals(Item.Kind.DATABASE.label()) && copy.lagMs() >= 0
+                ? new SiteCopy(
+                        copy.kind(), copy.name(), copy.lagMs() + LAG_ERROR_MS, copy.problem())
+                : copy;
     }
 }
