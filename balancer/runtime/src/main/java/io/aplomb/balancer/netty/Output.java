@@ -104,6 +104,13 @@ public final class Output {
     }
 
     /**
+     * Returns whether Netty accepts no more writes, after a shutdown, a failed write or a close.
+     */
+    public boolean isShutDown() {
+        return channel.unsafe().outboundBuffer() == null;
+    }
+
+    /**
      * Sets one of the channel's user-defined writability flags. The channel is writable only while
      * all of them are set.
      */

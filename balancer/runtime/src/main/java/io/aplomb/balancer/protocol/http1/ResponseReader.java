@@ -3,6 +3,7 @@ package io.aplomb.balancer.protocol.http1;
 import io.aplomb.balancer.expr.facts.CopiedPayload;
 import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.model.BackendPart.HttpReuse;
 import io.aplomb.balancer.model.RetryCondition;
 import io.aplomb.balancer.routing.stream.Stream;
 import io.aplomb.balancer.state.Counter;
@@ -14,6 +15,7 @@ import io.aplomb.http.Compliance;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
 import io.aplomb.http.Upgrades;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -141,7 +143,8 @@ final class ResponseReader {
                 head.isPersistent()
                         && !closeRequested
                         && kind != BodyKind.UNTIL_CLOSE
-                        && kind != BodyKind.TUNNEL;
+                        && kind != BodyKind.TUNNEL
+                        && !mayBeFollowedByBody(server);
         if (MessageHeads.bindsConnection(head)) {
             server.bindToClient();
             stream.bindToServer();
@@ -149,6 +152,22 @@ final class ResponseReader {
         server.beforeRules(head);
         HopFields.afterReceive(head);
         return keepServer;
+    }
+
+    /**
+     * Returns whether {@code http-reuse safe} distrusts the end of this response. Many applications
+     * send a body although RFC 9112 section 6.3 forbids it for HEAD, 204 and 304. If that body
+     * arrived late, it would become the response to another client's request.
+     */
+    private boolean mayBeFollowedByBody(ServerConnection server) {
+        if (body.kind() != BodyKind.NONE || head.contentLength() == 0 || server.isStream()) {
+            return false;
+        }
+        boolean announced =
+                head.contentLength() > 0
+                        || head.hasTransferEncoding()
+                        || stream.requestBuffer().methodToken() == HttpMethod.HEAD;
+        return announced && server.server().backendRuntime().part().httpReuse() == HttpReuse.SAFE;
     }
 
     /** Skips a response that triggers a retry. Returns whether its connection can be reused. */
@@ -162,6 +181,7 @@ final class ResponseReader {
         return body.isFinished()
                 && head.isPersistent()
                 && !closeRequested
+                && !mayBeFollowedByBody(server)
                 && !MessageHeads.bindsConnection(head)
                 && ConnectionModes.keepServers(stream);
     }

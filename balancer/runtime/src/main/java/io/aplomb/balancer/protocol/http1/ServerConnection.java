@@ -24,6 +24,7 @@ import io.aplomb.balancer.transport.TcpMetrics;
 import io.aplomb.balancer.transport.TcpSockets;
 import io.aplomb.balancer.upstream.ServerHandler;
 import io.aplomb.base.Check;
+import io.aplomb.http.BodyKind;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpDate;
@@ -67,6 +68,10 @@ final class ServerConnection extends ServerHandler {
     private @Nullable ByteBuf input;
 
     private @Nullable ReadAhead readAhead;
+
+    /** The error of a write, which is reported at the end of the input. */
+    private @Nullable Throwable writeError;
+
     private boolean connected;
     private boolean inputEnded;
     private boolean closed;
@@ -191,6 +196,7 @@ final class ServerConnection extends ServerHandler {
         return connected
                 && !closed
                 && !inputEnded
+                && writeError == null
                 && input == null
                 && (readAhead == null || readAhead.isEmpty());
     }
@@ -473,14 +479,30 @@ final class ServerConnection extends ServerHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        acknowledgedBefore = 0;
+        if (canOnlyRead()) {
+            writeError = cause;
+            return;
+        }
         // The connection can neither receive nor send any more.
         PipelineErrors.report(cause);
-        acknowledgedBefore = 0;
         if (!connected) {
             failed(cause);
         } else if (!defersEnd(() -> broken(cause))) {
             broken(cause);
         }
+    }
+
+    /**
+     * Returns whether a write has failed and left the channel open. A server that refuses an upload
+     * resets the connection, but its response may still be unread (RFC 9112 section 9.6).
+     */
+    private boolean canOnlyRead() {
+        return connected
+                && !inputEnded
+                && channel().isOpen()
+                && !channel().config().isAutoClose()
+                && output().isShutDown();
     }
 
     private void broken(Throwable cause) {
@@ -492,6 +514,12 @@ final class ServerConnection extends ServerHandler {
 
     private void ended() {
         if (inputEnded || !connected) {
+            return;
+        }
+        if (writeError != null && user != null) {
+            Throwable cause = writeError;
+            writeError = null;
+            broken(cause);
             return;
         }
         inputEnded = true;
@@ -538,6 +566,9 @@ final class ServerConnection extends ServerHandler {
             }
             send(new StreamRequest(head, Framing.ofRequest(head), head.contentLength()));
         } else if (application == null) {
+            if (Framing.ofRequest(head) != BodyKind.NONE) {
+                channel().config().setAutoClose(false); // see canOnlyRead
+            }
             ByteBuf out = loop().sendBuffer(head.encodedBytes());
             head.encodeTo(out);
             if (stream.nginx() != null) {

@@ -70,6 +70,25 @@ class EarlyResponseTest {
         expectBody(server, BODY_BYTES);
     }
 
+    @Test
+    void refusal_ofAServerThatThenResets_reachesTheClient() {
+        String refusal = "HTTP/1.1 401 Unauthorized\r\ncontent-length: 0\r\n\r\n";
+        String upload =
+                "PUT / HTTP/1.1\r\nHost: h\r\nContent-Length: "
+                        + BODY_BYTES
+                        + "\r\n\r\n"
+                        + PIECE.repeat(PIECES);
+        for (int attempt = 0; attempt < 100; attempt++) {
+            try (Wire uploader = proxy.connect("f")) {
+                uploader.send(upload);
+                Wire server = origin.accept();
+                server.readHead();
+                server.send(refusal).close();
+                assertThat(uploader.readHead()).startsWith("HTTP/1.1 401 ");
+            }
+        }
+    }
+
     private Wire respondEarly() {
         client.send("PUT / HTTP/1.1\r\nHost: h\r\nContent-Length: " + BODY_BYTES + "\r\n\r\n");
         Wire server = respond();

@@ -238,7 +238,7 @@ class ForwardingTest {
     }
 
     @Test
-    void request_head_responseHasNoBody() {
+    void response_thatAnnouncesABodyButHasNone_endsTheServersConnection() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
                 Wire client = proxy.connect("f")) {
@@ -247,10 +247,17 @@ class ForwardingTest {
             server.readHead();
             server.send("HTTP/1.1 200 OK\r\ncontent-length: 5\r\n\r\n");
             assertThat(client.readHead()).contains("content-length: 5");
+            server.expectEnd();
+            client.send("GET / HTTP/1.1\r\nhost: h\r\n\r\n");
+            server = origin.accept();
+            server.readHead();
+            server.send("HTTP/1.1 304 Not Modified\r\n\r\n");
+            assertThat(client.readHead()).startsWith("HTTP/1.1 304 ");
             client.send("GET / HTTP/1.1\r\nhost: h\r\n\r\n");
             server.readHead();
             server.send("HTTP/1.1 304 Not Modified\r\ncontent-length: 5\r\n\r\n");
             assertThat(client.readHead()).startsWith("HTTP/1.1 304 ");
+            server.expectEnd();
         }
     }
 
