@@ -6,10 +6,6 @@ import io.aplomb.databases.server.ServerProcesses;
 import io.aplomb.databases.server.WriteProgress;
 import io.aplomb.databases.session.SessionSql;
 import io.aplomb.host.time.Poll;
-import io.aplomb.linux.ChildProcess;
-import io.aplomb.linux.ProcessTable;
-import io.aplomb.linux.Processes;
-import io.aplomb.linux.RunningProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -43,13 +39,6 @@ final class Instance implements AutoCloseable {
 
     /** Time without progress after which a fast shutdown is ended by SIGKILL. */
     private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(60);
-
-    /**
-     * The start of the process title of another client's WAL sender. The cluster's name is
-     * optional.
-     */
-    private static final Pattern FOREIGN_SENDER =
-            Pattern.compile("postgres: (.*?: )?walsender (?!%s )".formatted(Session.REPLICATION));
 
     /** The time for which a standby that accepts no connection may wait for more WAL. */
     private static final Duration LOG_WAIT_LIMIT = Duration.ofSeconds(10);
@@ -363,14 +352,13 @@ final class Instance implements AutoCloseable {
         Optional<PackagedUnit> unit = packagedUnit();
         if (isRunning()) {
             processes.signal(SIGINT);
-            // Other clients have a second to read the end of the log. A sender whose client does
-            // not read blocks on its last message, until a second signal.
+            Shutdown shutdown = new Shutdown(environment.settings().name(), data);
             boolean _ =
                     processes.awaitShutdown(
                             SHUTDOWN_LIMIT,
                             text -> {
                                 environment.progress(text);
-                                endForeignSenders();
+                                shutdown.removeObstacles();
                             });
         }
         kill(unit);
@@ -380,24 +368,6 @@ final class Instance implements AutoCloseable {
         return installation.account().switched() && isRunning()
                 ? processes.pid().stream().boxed().findFirst().flatMap(PackagedUnit::of)
                 : Optional.empty();
-    }
-
-    /**
-     * Ends the WAL senders of all clients but the members. A shutdown waits until each client has
-     * confirmed the end of the log. The server accepts no connection by now, so no client can
-     * return, and the senders are found by their process titles.
-     */
-    private void endForeignSenders() throws IOException {
-        for (int pid : ProcessTable.pids()) {
-            if (ProcessTable.running(pid).filter(data::isServerProcess).isPresent()
-                    && ProcessTable.find(pid).filter(Instance::isForeignSender).isPresent()) {
-                Processes.signal(pid, ChildProcess.SIGTERM);
-            }
-        }
-    }
-
-    private static boolean isForeignSender(RunningProcess process) {
-        return FOREIGN_SENDER.matcher(String.join(" ", process.commandLine())).lookingAt();
     }
 
     void kill() throws IOException, InterruptedException {

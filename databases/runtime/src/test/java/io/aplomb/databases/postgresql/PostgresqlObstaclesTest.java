@@ -22,6 +22,7 @@ import io.aplomb.databases.server.Health;
 import io.aplomb.databases.server.RecoveredCopy;
 import io.aplomb.databases.verify.Comparisons;
 import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
@@ -389,6 +390,33 @@ final class PostgresqlObstaclesTest {
         } finally {
             other.destroyForcibly().waitFor();
         }
+    }
+
+    @Test
+    void aHungArchiveCommand_doesNotDelayTheShutdown() throws Exception {
+        primary.query("ALTER SYSTEM SET archive_mode = on");
+        primary.query("ALTER SYSTEM SET archive_command = 'echo $$ >../archiving; exec sleep 600'");
+        restartPrimary();
+        writeSegments(1);
+        Path pidFile = primary.data().resolveSibling("archiving");
+        Polling.await("the command", () -> Files.exists(pidFile), () -> "");
+        primary.query("ALTER SYSTEM RESET archive_mode");
+
+        long startNs = System.nanoTime();
+        primary.server().stop();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs))
+                .isLessThan(Duration.ofSeconds(25));
+        assertThat(primary.instance().data().shutdownCheckpoint()).isPresent();
+        assertThat(ProcessTable.running(Integer.parseInt(Files.readString(pidFile).strip())))
+                .isEmpty();
+        restartPrimary();
+    }
+
+    private void restartPrimary() throws Exception {
+        primary.server().stop();
+        primary.server().promote(++epoch, Quorum.NONE, primary.server().freeze());
+        follow(Member.Request.NONE);
     }
 
     @Test
