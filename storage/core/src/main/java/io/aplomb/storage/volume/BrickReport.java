@@ -13,6 +13,8 @@ import java.util.Set;
  * @param protections those that are in force
  * @param healSecondsLeft the estimated time for the pending heals; 0 if it is unknown
  * @param inodesPercent the used part of the file system's inodes
+ * @param staleBricks the names of the online bricks that lack changes of this one; examined only
+ *     while a brick of the set is offline
  */
 public record BrickReport(
         String brick,
@@ -25,7 +27,8 @@ public record BrickReport(
         Set<Protection> protections,
         DiskFault diskFault,
         long healSecondsLeft,
-        int inodesPercent) {
+        int inodesPercent,
+        Set<String> staleBricks) {
     /** The use from which a brick counts as nearly full. Gluster refuses writes at 99 %. */
     static final int FULL_PERCENT = 95;
 
@@ -39,6 +42,7 @@ public record BrickReport(
         // The JSON of an earlier release lacks these fields.
         protections = protections == null ? Set.of() : Set.copyOf(protections);
         diskFault = diskFault == null ? DiskFault.UNKNOWN : diskFault;
+        staleBricks = staleBricks == null ? Set.of() : Set.copyOf(staleBricks);
     }
 
     /** Returns the report of a brick whose files cannot be examined. */
@@ -54,7 +58,8 @@ public record BrickReport(
                 Set.of(),
                 DiskFault.UNKNOWN,
                 0,
-                0);
+                0,
+                Set.of());
     }
 
     /** Returns a copy with another state. */
@@ -70,7 +75,8 @@ public record BrickReport(
                 protections,
                 diskFault,
                 healSecondsLeft,
-                inodesPercent);
+                inodesPercent,
+                staleBricks);
     }
 
     /** Returns a copy that includes heals of which Gluster has no record. */
@@ -86,7 +92,8 @@ public record BrickReport(
                 protections,
                 diskFault,
                 healSecondsLeft,
-                inodesPercent);
+                inodesPercent,
+                staleBricks);
     }
 
     /** Returns a copy with other protections. */
@@ -102,7 +109,8 @@ public record BrickReport(
                 changed,
                 diskFault,
                 healSecondsLeft,
-                inodesPercent);
+                inodesPercent,
+                staleBricks);
     }
 
     /** Returns a copy with another verdict on the disk. */
@@ -118,7 +126,8 @@ public record BrickReport(
                 protections,
                 changed,
                 healSecondsLeft,
-                inodesPercent);
+                inodesPercent,
+                staleBricks);
     }
 
     /** Returns a copy with the files that block healing. There are none if nothing is pending. */
@@ -136,7 +145,25 @@ public record BrickReport(
                         protections,
                         diskFault,
                         healSecondsLeft,
-                        inodesPercent);
+                        inodesPercent,
+                        staleBricks);
+    }
+
+    /** Returns a copy with other stale bricks. */
+    public BrickReport withStaleBricks(Set<String> changed) {
+        return new BrickReport(
+                brick,
+                state,
+                pending,
+                sizeBytes,
+                freeBytes,
+                splitFiles,
+                stalledFiles,
+                protections,
+                diskFault,
+                healSecondsLeft,
+                inodesPercent,
+                changed);
     }
 
     /** Returns a copy with another estimate. There is none if nothing is pending. */
@@ -152,7 +179,8 @@ public record BrickReport(
                 protections,
                 diskFault,
                 pending == 0 ? 0 : seconds,
-                inodesPercent);
+                inodesPercent,
+                staleBricks);
     }
 
     /** Returns whether the brick serves. */
@@ -165,12 +193,13 @@ public record BrickReport(
         return state == other.state
                 && (pending > 0) == (other.pending > 0)
                 && protections.equals(other.protections)
+                && staleBricks.equals(other.staleBricks)
                 && splitFiles.equals(other.splitFiles)
                 && stalledFiles.equals(other.stalledFiles);
     }
 
     /** Returns whether the file system is full, or nearly. */
-    boolean isFull() {
+    public boolean isFull() {
         return usedPercent() >= FULL_PERCENT;
     }
 

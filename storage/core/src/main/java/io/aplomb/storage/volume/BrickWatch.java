@@ -2,6 +2,7 @@ package io.aplomb.storage.volume;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The timers with which a server supervises one brick: when it counts as unconnected, when it is
@@ -42,6 +43,7 @@ public final class BrickWatch {
     static final long FULL_MARGIN_PERCENT = 3;
 
     private final Map<String, Long> smallestDifferences = new HashMap<>();
+    private final Map<String, Long> deletedDueMs = new HashMap<>();
     private HealProgress heals = new HealProgress();
     private long connectedMs;
     private long restartAtMs;
@@ -146,6 +148,20 @@ public final class BrickWatch {
         }
         heals.observe(count, nowMs);
         return heals.secondsLeft(nowMs);
+    }
+
+    /**
+     * Records the deleted files that are still open, and returns whether one of them has now been
+     * so for {@link #EXAMINE_MS}. It returns true only once for a file.
+     */
+    public boolean takeDeletedFiles(Set<String> files, long nowMs) {
+        deletedDueMs.keySet().retainAll(files);
+        files.forEach(file -> deletedDueMs.putIfAbsent(file, nowMs + EXAMINE_MS));
+        boolean due = deletedDueMs.values().stream().anyMatch(dueMs -> dueMs <= nowMs);
+        if (due) {
+            deletedDueMs.replaceAll((_, _) -> Long.MAX_VALUE);
+        }
+        return due;
     }
 
     /** Records progress that the number of pending heals does not show. */

@@ -7,6 +7,7 @@ import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,13 +37,14 @@ public final class Diagnosis {
         if (state == VolumeState.STOPPED) {
             it.add("stopped", true, "the volume is stopped", "gluster volume start %s");
         } else {
-            if (state == VolumeState.UNAVAILABLE) {
+            if (!it.hasQuorum()) {
                 it.add(
                         "no-quorum",
                         true,
                         "too few bricks are known to be online, so clients receive errors",
                         "bring back the servers or their disks");
             }
+            it.definition.sets().forEach(it::checkCurrentCopy);
             it.checkHeals();
             it.definition.bricks().forEach(it::checkBrick);
             it.checkAccess();
@@ -90,19 +92,60 @@ public final class Diagnosis {
         if (!definition.started()) {
             return VolumeState.STOPPED;
         }
-        Predicate<Brick> online = each -> volume.report(each).isOnline();
-        if (!definition.sets().stream().allMatch(set -> definition.hasQuorum(set, online))) {
+        if (!hasQuorum() || definition.sets().stream().anyMatch(this::lacksCurrentCopy)) {
             return VolumeState.UNAVAILABLE;
         }
         if (!files(BrickReport::splitFiles).isEmpty()) {
             return VolumeState.SPLIT_BRAIN;
         }
-        if (!definition.bricks().stream().allMatch(online)) {
+        if (!definition.bricks().stream().allMatch(this::isOnline)) {
             return VolumeState.DEGRADED;
         }
         return definition.bricks().stream().anyMatch(each -> volume.report(each).pending() > 0)
                 ? VolumeState.HEALING
                 : VolumeState.HEALTHY;
+    }
+
+    private boolean isOnline(Brick brick) {
+        return volume.report(brick).isOnline();
+    }
+
+    private boolean hasQuorum() {
+        return definition.sets().stream()
+                .allMatch(set -> definition.hasQuorum(set, this::isOnline));
+    }
+
+    /** Returns whether the copies that are online all lack changes, and another copy is offline. */
+    private boolean lacksCurrentCopy(List<Brick> set) {
+        Set<String> stale =
+                set.stream()
+                        .filter(this::isOnline)
+                        .flatMap(brick -> volume.report(brick).staleBricks().stream())
+                        .collect(Collectors.toSet());
+        return !stale.isEmpty()
+                && !offlineCopies(set).isEmpty()
+                && set.stream()
+                        .filter(brick -> !brick.arbiter() && isOnline(brick))
+                        .allMatch(brick -> stale.contains(brick.name()));
+    }
+
+    private List<String> offlineCopies(List<Brick> set) {
+        return set.stream()
+                .filter(brick -> !brick.arbiter() && !isOnline(brick))
+                .map(volume::node)
+                .toList();
+    }
+
+    private void checkCurrentCopy(List<Brick> set) {
+        if (lacksCurrentCopy(set)) {
+            String nodes = String.join(", ", offlineCopies(set));
+            add(
+                    "no-current-copy",
+                    true,
+                    "only the offline brick on %s has the latest changes, so clients receive errors"
+                            .formatted(nodes),
+                    "bring back " + nodes + " with its disk");
+        }
     }
 
     private String layout() {

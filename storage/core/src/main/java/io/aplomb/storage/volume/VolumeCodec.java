@@ -6,6 +6,7 @@ import io.aplomb.base.EnumMapping;
 import io.aplomb.storage.volume.proto.VolumeProto;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -88,6 +89,7 @@ public final class VolumeCodec {
                 .setInodesPercent(it.inodesPercent())
                 .addAllSplitFiles(it.splitFiles())
                 .addAllStalledFiles(it.stalledFiles())
+                .addAllStaleBricks(it.staleBricks().stream().sorted().toList())
                 .addAllProtections(
                         it.protections().stream().map(PROTECTIONS::write).sorted().toList())
                 .build();
@@ -123,6 +125,7 @@ public final class VolumeCodec {
                         .collect(Collectors.toSet()),
                 DISK_FAULTS.read(it.getDiskFault()),
                 it.getHealSecondsLeft(),
-                it.getInodesPercent());
+                it.getInodesPercent(),
+                Set.copyOf(it.getStaleBricksList()));
     }
 }

@@ -67,7 +67,8 @@ final class VolumeCodecTest {
                             Set.of(Protection.values()),
                             DiskFault.UNKNOWN,
                             0,
-                            0));
+                            0,
+                            Set.of("stale")));
         }
         Definition definition =
                 new Definition("id", true, 3, bricks, Map.of("one", "on", "two", "off"));

@@ -60,7 +60,8 @@ class VolumeDecisionsTest {
                                 PROTECTED,
                                 DiskFault.UNKNOWN,
                                 0,
-                                0)));
+                                0,
+                                Set.of())));
     }
 
     @Test
@@ -389,6 +390,33 @@ class VolumeDecisionsTest {
         assertThat(watch.takeDifferences(Map.of("b/d/new", 899L))).isTrue();
     }
 
+    @Test
+    void status_onlyCurrentCopyIsOffline_isUnavailable() {
+        Volume degraded = with(with(HEALTHY, A, BrickState.STOPPED, 0), ARBITER, ONLINE, 3);
+        Volume stale =
+                degraded.withReports(
+                        List.of(degraded.report(ARBITER).withStaleBricks(Set.of(B.name()))));
+
+        assertThat(Diagnosis.of(degraded, "", List.of()).state()).hasToString("degraded");
+        assertThat(Diagnosis.of(stale, "", List.of()).state()).hasToString("unavailable");
+        assertThat(Diagnosis.of(stale, "", List.of()).problems())
+                .filteredOn(problem -> problem.severe())
+                .extracting(problem -> problem.text())
+                .containsExactly(
+                        "only the offline brick on a has the latest changes, so clients receive errors");
+        assertThat(Diagnosis.of(with(stale, A, ONLINE, 3), "", List.of()).state())
+                .hasToString("healing");
+    }
+
+    @Test
+    void deletedFile_thatStaysOpen_isReportedOnce() {
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.takeDeletedFiles(Set.of("brief"), 0)).isFalse();
+        assertThat(watch.takeDeletedFiles(Set.of("large"), 5_000)).isFalse();
+        assertThat(watch.takeDeletedFiles(Set.of("large"), 10_000)).isTrue();
+        assertThat(watch.takeDeletedFiles(Set.of("large"), 60_000)).isFalse();
+    }
+
     private static Volume filled(Volume volume, Brick brick, int percent) {
         return volume.withReports(
                 List.of(
@@ -403,7 +431,8 @@ class VolumeDecisionsTest {
                                 PROTECTED,
                                 DiskFault.UNKNOWN,
                                 0,
-                                0)));
+                                0,
+                                Set.of())));
     }
 
     @Test
@@ -442,7 +471,8 @@ class VolumeDecisionsTest {
                         PROTECTED,
                         DiskFault.UNKNOWN,
                         0,
-                        96);
+                        96,
+                        Set.of());
 
         assertThat(BrickEvent.between(HEALTHY, HEALTHY.withReports(List.of(report))))
                 .containsExactly(

@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -98,7 +99,8 @@ public record LocalBrick(String volume, Brick brick) {
                 protections(),
                 DiskFault.UNKNOWN,
                 0,
-                FileNodes.usedInodesPercent(BrickFiles.bytes(root())));
+                FileNodes.usedInodesPercent(BrickFiles.bytes(root())),
+                Set.of());
     }
 
     /**
@@ -233,6 +235,16 @@ public record LocalBrick(String volume, Brick brick) {
             return count;
         } catch (NoSuchFileException _) {
             return 0;
+        }
+    }
+
+    /** Returns the identifiers of the files that are deleted, but still open. */
+    public Set<String> deletedOpenFiles() throws IOException {
+        try (Stream<Path> files = Files.list(root().resolve(".glusterfs/unlink"))) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .collect(Collectors.toSet());
+        } catch (NoSuchFileException _) {
+            return Set.of();
         }
     }
 

@@ -164,6 +164,32 @@ class VolumeSoak {
         lab.awaitAlert("files", "the files are healed");
     }
 
+    @Test
+    void scenario2_onlyCurrentCopyIsOff_volumeIsUnavailable() throws Exception {
+        lab.sh("fs1", "echo old >%s/latest".formatted(MOUNT));
+        // The connections are cut, so that fs2 cannot catch up.
+        List<String> machines = List.of("fs1", "fs2", "witness");
+        for (String machine : machines) {
+            cut(machine, "fs2", "files");
+        }
+        awaitSuccess("fs1", "echo new >%s/latest".formatted(MOUNT));
+        lab.cluster().machine("fs1").powerOff();
+        reconnect("fs2");
+        reconnect("witness");
+
+        lab.await(
+                "the status names fs1",
+                () ->
+                        lab.cluster()
+                                .run(lab.cluster().machine("fs2"), "status")
+                                .output()
+                                .contains("only the offline brick on fs1 has the latest changes"));
+        assertThat(lab.trySh("fs2", "cat %s/latest".formatted(MOUNT)).exitCode()).isNotZero();
+        lab.cluster().repair();
+        lab.mountDisk("fs1", DISK);
+        awaitSuccess("fs2", "grep new %s/latest".formatted(MOUNT));
+    }
+
     /** It includes the first part of scenario 4: the disks are mounted late. */
     @Test
     void scenario3_allMachinesBootTogether_mountIsRetriedBeforeTheApplication() throws Exception {

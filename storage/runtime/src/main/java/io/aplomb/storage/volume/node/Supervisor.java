@@ -56,6 +56,7 @@ final class Supervisor {
     // The following fields belong to the thread.
     private final Map<String, BrickWatch> watches = new HashMap<>();
     private BrickWatch healDaemonWatch = new BrickWatch(SystemClock.nowMs());
+    private final StaleBricks staleBricks = new StaleBricks();
     private final Map<String, String> failures = new HashMap<>();
 
     private Supervisor(
@@ -169,6 +170,9 @@ final class Supervisor {
             LocalBrick local = new LocalBrick(name, brick);
             BrickWatch watch =
                     watches.computeIfAbsent(brick.name(), _ -> new BrickWatch(SystemClock.nowMs()));
+            attempt(
+                    "examine the changes of " + brick.path(),
+                    () -> staleBricks.examine(store.reachable(volume), local));
             BrickReport report = observe(volume, local, watch);
             attempt("report " + brick.path(), () -> report(store, volume, brick, watch));
             if (!resting
@@ -179,6 +183,9 @@ final class Supervisor {
                         () -> restart(volume, local, report, restingNodes));
             }
             watchHeals(store.reachable(volume), brick, report, watch);
+            attempt(
+                    "free the space of deleted files",
+                    () -> freeDeletedFiles(volume, local, report, watch));
         }
         boolean needsHealDaemon =
                 !resting
@@ -224,6 +231,25 @@ final class Supervisor {
                 daemon.kill();
             }
             forceStart("the self-heal daemon");
+        }
+    }
+
+    /**
+     * Kills the self-heal daemon if it may hold the space that a full brick needs. It goes on
+     * healing a file that has been deleted, and keeps that file open until it has finished.
+     */
+    private void freeDeletedFiles(
+            Volume volume, LocalBrick local, BrickReport report, BrickWatch watch)
+            throws IOException {
+        boolean full =
+                report.isFull()
+                        || volume.definition().setOf(local.brick()).stream()
+                                .anyMatch(brick -> volume.report(brick).isFull());
+        if (watch.takeDeletedFiles(
+                full && report.pending() == 0 ? local.deletedOpenFiles() : Set.of(),
+                SystemClock.nowMs())) {
+            LOG.info("{}: ending the self-heal daemon, which may keep deleted files open", name);
+            new SelfHealDaemon(name).kill();
         }
     }
 
@@ -275,6 +301,7 @@ final class Supervisor {
             report =
                     found.withState(watch.observe(found.state(), connected, SystemClock.nowMs()))
                             .withFiles(known.splitFiles(), known.stalledFiles())
+                            .withStaleBricks(staleBricks.reportedBy(local.brick()))
                             .withHealSecondsLeft(
                                     watch.takeSecondsLeft(found.pending(), SystemClock.nowMs()));
         } catch (IOException failed) {
