@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A simulated machine that can boot, run programs and lose power; its directory persists across
@@ -257,17 +258,12 @@ public final class LabMachine {
         if (disk.isPresent()) {
             disk.get().detach();
         }
-        boolean suspended =
-                frozen
-                        || launchers.stream()
-                                .filter(Process::isAlive)
-                                .map(Process::pid)
-                                .anyMatch(LabProcess::isStopped);
+        List<Long> entering = enteringProcesses();
+        boolean suspended = frozen || entering.stream().anyMatch(LabProcess::isStopped);
         if (suspended && sandbox.entersByChild()) {
             // The namespace ends only when the suspended launchers have reaped their children.
             Signal.KILL.send(processes());
-            Signal.CONT.send(
-                    launchers.stream().filter(Process::isAlive).map(Process::pid).toList());
+            Signal.CONT.send(entering);
         }
         init = 0;
         frozen = false;
@@ -278,6 +274,24 @@ public final class LabMachine {
             awaitExit(name, launcher);
         }
         launchers.clear();
+    }
+
+    /** Returns the launchers, and the processes of {@code lab exec}, which other programs start. */
+    private List<Long> enteringProcesses() throws IOException {
+        List<Long> inside = isOn() ? processes() : List.of();
+        Stream<ProcessHandle> parents =
+                inside.stream()
+                        .flatMap(
+                                pid ->
+                                        ProcessHandle.of(pid)
+                                                .flatMap(ProcessHandle::parent)
+                                                .stream());
+        return Stream.concat(launchers.stream().map(Process::toHandle), parents)
+                .filter(ProcessHandle::isAlive)
+                .map(ProcessHandle::pid)
+                .filter(pid -> !inside.contains(pid))
+                .distinct()
+                .toList();
     }
 
     static void awaitExit(String name, Process process) throws IOException {
