@@ -27,6 +27,9 @@ final class FirewallReader {
     /** The families that see IPv4 packets; IPv6-only chains are irrelevant. */
     private static final Set<String> FAMILIES = Set.of("ip", "inet");
 
+    /** The tables in which the daemon keeps Gluster from a machine that is lost or is starting. */
+    private static final Set<String> TEMPORARY_TABLES = Set.of("aplomb-volumes", "aplomb-glusterd");
+
     private static final int HIGHEST_PORT = 65_535;
     private static final Map<String, Verdict> VERDICTS =
             Map.of(
@@ -83,7 +86,10 @@ final class FirewallReader {
                 }
             }
         }
-        return definitions.stream().map(this::chain).toList();
+        return definitions.stream()
+                .filter(chain -> !TEMPORARY_TABLES.contains(text(chain, "table")))
+                .map(this::chain)
+                .toList();
     }
 
     private Chain chain(JsonObject definition) {

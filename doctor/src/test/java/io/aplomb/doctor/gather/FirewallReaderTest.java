@@ -57,6 +57,12 @@ final class FirewallReaderTest {
     }
 
     @Test
+    void temporaryTableOfTheDaemon_isNoFirewall() {
+        assertThat(FirewallReader.read(HEAD + "]}")).isNotEmpty();
+        assertThat(FirewallReader.read(HEAD.replace("filter", "aplomb-volumes") + "]}")).isEmpty();
+    }
+
+    @Test
     void ruleForProtocol_opensOnlyThatProtocol() {
         Firewall firewall =
                 firewall(

@@ -12,6 +12,7 @@ import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,9 +87,14 @@ final class ProcessAgent implements ResourceAgent {
         Optional<ProcessStatus> existing = record.running();
         if (existing.isEmpty()) {
             if (paths.executable(wanted.program()).isEmpty()) {
+                boolean exists =
+                        wanted.program().contains("/") && Files.exists(Path.of(wanted.program()));
                 return Failure.of(
                         Failure.Kind.NOT_INSTALLED,
-                        wanted.command().getFirst() + " does not exist");
+                        wanted.command().getFirst()
+                                + (exists
+                                        ? " is not executable; run chmod +x on it"
+                                        : " does not exist"));
             }
             if (!killRemaining(record, record.targets(call))) {
                 return Failure.error("some processes of an earlier start could not be killed");

@@ -236,6 +236,8 @@ class ProcessAgentTest {
         assertThat(run("start", Map.of()).rc()).isEqualTo(Ocf.NOT_CONFIGURED);
         assertThat(run("start", Map.of("command", "no-such-program-here")).rc())
                 .isEqualTo(Ocf.NOT_INSTALLED);
+        assertThat(run("start", Map.of("command", "/etc/passwd")).exitReason())
+                .contains("is not executable");
         assertThat(run("start", Map.of("command", "sleep 9", "user", "no-such-user")).exitReason())
                 .isEqualTo("there is no user no-such-user");
         assertThat(run("start", Map.of("command", "sleep 9", "stop_signal", "XYZ")).rc())

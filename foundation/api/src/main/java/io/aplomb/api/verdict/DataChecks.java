@@ -133,10 +133,12 @@ record DataChecks(Facts facts, Problems problems) {
         }
         String verification =
                 database.verification().isEmpty() ? "" : "; " + database.verification();
+        // A primary can refuse one application, and serve the others.
+        String outage = database.hasPrimary() ? "failing" : "down";
         return new PartSummary(
                 "database",
                 name,
-                down ? "down" : database.phase().toString(),
+                down ? outage : database.phase().toString(),
                 detail + verification);
     }
 
