@@ -16,4 +16,5 @@ applications:
     port: 8080
     health: /wp-login.php
 database: {engine: mariadb, on: [node1, node2], tune: true}
+# Mount a disk on /srv/bricks and remove root-disk, or uploads can fill the database's disk.
 files: {on: [node1, node2], disk: /srv/bricks, root-disk: true, mount: /srv/shared}

@@ -6,6 +6,7 @@ import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.LostNodes;
 import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
@@ -95,7 +96,7 @@ public final class Databases implements AutoCloseable {
         node = started;
         arbitrators = new Arbitrators(started, AgentPaths.of(started.self(), state));
         started.subscribeState(now -> changed(started, now));
-        started.subscribeState(new LostClients(started)::stateChanged);
+        LostNodes.subscribe(started, new LostClients(started));
         VerificationSchedule schedule = new VerificationSchedule(started, peers);
         verifications = schedule;
         schedule.start();

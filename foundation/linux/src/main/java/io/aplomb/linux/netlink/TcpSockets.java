@@ -54,6 +54,16 @@ public final class TcpSockets {
         abortAll(socket -> Short.toUnsignedInt(socket.getShort(ID_OFFSET)) == port, peers);
     }
 
+    /** Like {@link #abort}, for the sockets that are connected to one of some ports. */
+    public static void abortToPorts(Set<Integer> ports, Predicate<InetAddress> peers)
+            throws IOException {
+        abortAll(
+                socket ->
+                        ports.contains(
+                                Short.toUnsignedInt(socket.getShort(ID_OFFSET + Short.BYTES))),
+                peers);
+    }
+
     private static void abortAll(Predicate<ByteBuffer> candidates, Predicate<InetAddress> peers)
             throws IOException {
         try (NetlinkSocket netlink = NetlinkSocket.open(NETLINK_SOCK_DIAG)) {

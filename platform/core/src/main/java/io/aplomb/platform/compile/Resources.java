@@ -99,10 +99,15 @@ record Resources(Platform platform, LocalFiles files) {
             create.addAll(List.of("nic=lo", "arp_count=0", "move_command=" + command));
             start = " start interval=0s timeout=%ds".formatted(MOVE_S);
         }
+        create.add("drain_ms=" + DRAIN_MS);
+        if (entry.move().isEmpty()) {
+            // A router that has missed the announcements of a move keeps the old entry for hours.
+            create.add("arp_count_refresh=1");
+        }
         create.addAll(
                 Script.split(
-                        "drain_ms=%d op monitor interval=5s%s meta resource-stickiness=100 %s"
-                                .formatted(DRAIN_MS, start, RETRY)));
+                        "op monitor interval=5s%s meta resource-stickiness=100 %s"
+                                .formatted(start, RETRY)));
         return create;
     }
 

@@ -51,6 +51,10 @@ public record Answers(
                                 "database: {engine: %s, on: %s, tune: true}"
                                         .formatted(label, nodes)));
         if (sharedFiles) {
+            if (engine.isPresent()) {
+                lines.add(
+                        "# Mount a disk on /srv/bricks and remove root-disk, or uploads can fill the database's disk.");
+            }
             lines.add(
                     "files: {on: %s, disk: /srv/bricks, root-disk: true, mount: /srv/shared}"
                             .formatted(nodes.stream().limit(FILE_SERVERS).toList()));

@@ -9,11 +9,13 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.LostNodes;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
+import io.aplomb.linux.netlink.TcpSockets;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
@@ -27,6 +29,7 @@ import io.aplomb.platform.node.ApplicationService;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.node.PlatformService;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,6 +129,7 @@ public final class EntryService implements DaemonService {
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         context = daemon;
+        LostNodes.subscribe(node, EntryService::endRequests);
         var _ =
                 node.subscribeState(
                         state -> {
@@ -135,6 +140,19 @@ public final class EntryService implements DaemonService {
                                 loop.wake();
                             }
                         });
+    }
+
+    /**
+     * Aborts the connections to the instances of a lost machine. A request that an instance has
+     * acknowledged would otherwise wait for the application's whole timeout.
+     */
+    private static void endRequests(Set<InetAddress> machine, ClusterState state)
+            throws IOException {
+        Set<Integer> ports =
+                Instance.all(state.cib()).stream().map(Instance::port).collect(Collectors.toSet());
+        if (!ports.isEmpty()) {
+            TcpSockets.abortToPorts(ports, machine::contains);
+        }
     }
 
     private long pauseMs() {
