@@ -50,9 +50,7 @@ final class BufferingPolicy {
      */
     static @Nullable Buffering ofResponse(Stream stream) {
         HttpAction.SetBuffering rule = stream.ruleState().buffering();
-        return rule == null
-                        || !rule.responses().enabled()
-                        || hasType(stream.responseBuffer(), "text/event-stream")
+        return rule == null || !rule.responses().enabled() || sendsEvents(stream)
                 ? null
                 : rule.responses();
     }
@@ -82,6 +80,11 @@ final class BufferingPolicy {
                 && NEXT_WARNING_MS.compareAndSet(dueMs, nowMs + WARNING_INTERVAL_MS)) {
             LOG.warn("{}", message);
         }
+    }
+
+    /** Returns whether the response consists of server-sent events, and so has no end. */
+    static boolean sendsEvents(Stream stream) {
+        return hasType(stream.responseBuffer(), "text/event-stream");
     }
 
     private static boolean hasType(HttpHead head, String prefix) {

@@ -496,7 +496,8 @@ final class Exchange {
                     forwarder.endTunnelInput();
                 } else if (upload.isTruncated(client)
                         ? !download.endsWithUpload()
-                        : stream.backendConfig().http().abortOnClose()) {
+                        : stream.backendConfig().http().abortOnClose()
+                                || BufferingPolicy.sendsEvents(stream)) {
                     abortWith(ErrorKind.CLIENT_ABORTED);
                 }
             }

@@ -262,6 +262,21 @@ class ForwardingTest {
     }
 
     @Test
+    void eventStream_whoseClientCloses_endsBeforeTheNextEvent() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = RunningProxy.start(config(origin));
+                Wire client = proxy.connect("f")) {
+            client.send("GET / HTTP/1.1\r\nhost: h\r\n\r\n");
+            Wire server = origin.accept();
+            server.readHead();
+            server.send("HTTP/1.1 200 OK\r\ncontent-type: text/event-stream\r\n\r\n");
+            client.readHead();
+            client.finishSending();
+            server.expectEnd();
+        }
+    }
+
+    @Test
     void upgrade_accepted_becomesATunnelWithHalfClose() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
