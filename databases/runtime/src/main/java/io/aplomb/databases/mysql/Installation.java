@@ -90,6 +90,11 @@ record Installation(
         return Map.copyOf(options);
     }
 
+    /** Returns what the option files contain now, in the form of {@link #configured}. */
+    Map<String, String> readOptionFiles() throws IOException, InterruptedException {
+        return defaults.contains(NO_DEFAULTS) ? Map.of() : options(account, server, defaults);
+    }
+
     private static Path program(List<Path> directories, String name) throws IOException {
         return directories.stream()
                 .map(each -> each.resolve(name))

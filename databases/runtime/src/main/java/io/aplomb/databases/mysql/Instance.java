@@ -20,6 +20,7 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +52,10 @@ final class Instance {
 
     private final Environment environment;
     private final Installation installation;
+
+    /** The options that the option files had at the last start, or at the start of the daemon. */
+    private volatile Map<String, String> configured;
+
     private final Dialect dialect;
     private final DataDirectory data;
     private @Nullable Session session;
@@ -61,6 +66,7 @@ final class Instance {
     Instance(Environment environment, Installation installation) {
         this.environment = environment;
         this.installation = installation;
+        this.configured = installation.configured();
         this.data = new DataDirectory(installation.account(), installation.data());
         this.dialect =
                 environment.settings().engine().isMariadb()
@@ -70,6 +76,12 @@ final class Instance {
 
     Environment environment() {
         return environment;
+    }
+
+    /** Returns whether the option files enable the event scheduler. */
+    boolean runsEvents() {
+        String usual = dialect instanceof MysqlDialect ? "ON" : "OFF";
+        return configured.getOrDefault("event-scheduler", usual).matches("(?i)|on|1|true");
     }
 
     Installation installation() {
@@ -244,6 +256,7 @@ final class Instance {
         disconnect();
         disableService();
         createSocketDirectory();
+        configured = installation.readOptionFiles();
         new SelfRepair(this).removeBlankCoordinatorLog();
         environment.processes().start(installation.account(), withTemporaryDirectory(command));
     }

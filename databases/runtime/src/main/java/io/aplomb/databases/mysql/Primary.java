@@ -111,10 +111,8 @@ final class Primary implements AutoCloseable {
     }
 
     void allowWrites(Session session) throws IOException {
-        String usual = dialect instanceof MysqlDialect ? "ON" : "OFF";
-        String events = instance.installation().configured().getOrDefault("event-scheduler", usual);
         session.execute("SET GLOBAL read_only = OFF");
-        if (events.matches("(?i)|on|1|true")) {
+        if (instance.runsEvents()) {
             session.execute("SET GLOBAL event_scheduler = ON");
         }
     }

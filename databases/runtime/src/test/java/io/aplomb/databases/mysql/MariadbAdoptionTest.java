@@ -18,6 +18,7 @@ import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +77,14 @@ final class MariadbAdoptionTest {
                     .containsExactly("1", "2");
         }
         assertThat(replica.clones() + primary.clones()).isZero();
+
+        Files.writeString(
+                directory.resolve("n2.cnf"), "event_scheduler = ON", StandardOpenOption.APPEND);
+        replica.server().stop();
+        replica.server().promote(3, Quorum.NONE, replica.server().freeze());
+        try (Session session = replica.administrator()) {
+            assertThat(session.column("SELECT @@event_scheduler")).containsExactly("ON");
+        }
 
         Inspection traps =
                 configure(
