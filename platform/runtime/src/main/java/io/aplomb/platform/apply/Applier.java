@@ -254,7 +254,7 @@ public final class Applier {
         for (String each : machines) {
             if (!known.contains(each)) {
                 throw new IOException(
-                        "the file has no machine '%s'; %s"
+                        "this site has no machine '%s'; %s"
                                 .formatted(each, Suggestions.advice(each, known)));
             }
         }

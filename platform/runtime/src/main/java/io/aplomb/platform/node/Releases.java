@@ -376,12 +376,21 @@ public final class Releases {
             try {
                 for (Path file : FileTrees.children(root)) {
                     if (file.toString().endsWith(REMOVED)) {
-                        delete(file);
+                        tryDelete(file);
                     }
                 }
             } catch (IOException failed) {
-                LOG.warn("cannot remove a former release: {}", failed.getMessage());
+                LOG.warn("cannot list the former releases: {}", failed.getMessage());
             }
+        }
+    }
+
+    /** Logs a failure, so that one release does not prevent the removal of the others. */
+    private static void tryDelete(Path release) {
+        try {
+            delete(release);
+        } catch (IOException failed) {
+            LOG.warn("cannot remove the former release {}: {}", release, failed.toString());
         }
     }
 

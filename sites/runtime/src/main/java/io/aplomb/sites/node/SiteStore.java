@@ -86,7 +86,9 @@ public record SiteStore(ClusterNode node) {
     public void create(Pairing pairing) throws IOException, InterruptedException {
         ClusterState state = node.state();
         if (decode(state).isPresent() || !value().compareAndSet(state, pairing)) {
-            throw new IOException(pairing.name() + " is already linked to a site");
+            throw new IOException(
+                    pairing.name()
+                            + " is already linked to a site; to replace that, see \"A site is lost\" in the operations guide");
         }
     }
 
