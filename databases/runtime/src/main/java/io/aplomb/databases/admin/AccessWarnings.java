@@ -45,7 +45,14 @@ public final class AccessWarnings {
     private static Optional<String> check(
             ReplicaSet set, OwnedDatabase database, MemberClient peers) throws IOException {
         return peers.checkAccess(set.primary(), set.name(), database.name())
-                .map(fault -> describe(database, fault));
+                .map(fault -> describe(database, fault) + remedy(set, database, fault));
+    }
+
+    private static String remedy(ReplicaSet set, OwnedDatabase database, MeasuredFault fault) {
+        return fault.kind() == FaultKind.CONNECTIONS && set.settings().engine().isSql()
+                ? "; if the user is missing: aplomb db add-database %s %s --password-secret %s"
+                        .formatted(set.name(), database.name(), database.secret())
+                : "";
     }
 
     private static String describe(OwnedDatabase database, MeasuredFault fault) {

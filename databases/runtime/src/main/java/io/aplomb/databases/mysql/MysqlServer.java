@@ -34,6 +34,7 @@ public final class MysqlServer implements DatabaseServer {
     private final Primary primary;
     private final Replica replica;
     private final Probe probe;
+    private final ReplicationAccount replicationAccount;
     private final RepeatedClones repeatedClones = new RepeatedClones();
 
     MysqlServer(Instance instance) {
@@ -42,6 +43,7 @@ public final class MysqlServer implements DatabaseServer {
         this.primary = new Primary(instance);
         this.replica = new Replica(instance);
         this.probe = new Probe(instance);
+        this.replicationAccount = new ReplicationAccount(instance);
     }
 
     /**
@@ -98,19 +100,7 @@ public final class MysqlServer implements DatabaseServer {
     }
 
     void createReplicationAccount(Session session) throws IOException {
-        Dialect dialect = instance.dialect();
-        session.execute(
-                "DROP USER IF EXISTS " + Accounts.REPLICATION,
-                "CREATE USER %s %s REQUIRE SSL"
-                        .formatted(
-                                Accounts.REPLICATION,
-                                dialect.identifiedBy(Accounts.password(environment))),
-                "GRANT %s, %s ON *.* TO %s"
-                        .formatted(
-                                dialect.replicationPrivileges(),
-                                dialect.connectionPrivilege(),
-                                Accounts.REPLICATION),
-                "GRANT SELECT ON aplomb.* TO " + Accounts.REPLICATION);
+        replicationAccount.create(session);
     }
 
     /** Creates the database that the settings name, if there is one. */
@@ -265,6 +255,7 @@ public final class MysqlServer implements DatabaseServer {
         if (instance.isMember()) {
             new ParameterOptions(instance).restoreDurability(instance.session());
             new ParameterOptions(instance).trustCreators(instance.session());
+            replicationAccount.restore(instance.session());
         }
     }
 

@@ -278,6 +278,26 @@ abstract class EngineScenarios {
         }
     }
 
+    @Test
+    void aLostReplicationAccount_isCreatedAgain() throws Exception {
+        String exists =
+                "EXISTS (SELECT 1 FROM mysql.user WHERE user = '%s')"
+                        .formatted(Accounts.REPLICATION);
+        try (Session session = primary().administrator()) {
+            session.executeUnlogged(
+                    "DELETE FROM mysql.user WHERE user = '%s'".formatted(Accounts.REPLICATION),
+                    "FLUSH PRIVILEGES");
+            Polling.await(
+                    "the account",
+                    () -> {
+                        primary().server().restoreAccess();
+                        return session.holds(exists);
+                    },
+                    () -> "it is missing");
+        }
+        replicas().getFirst().server().checkClone();
+    }
+
     /** The lock queues behind the commit, and the heartbeat and DROP USER queue behind the lock. */
     @Test
     void aSilentReplicaIsNoticedAndGivenUp_underAGlobalLockAndAtMaxConnections() throws Exception {
