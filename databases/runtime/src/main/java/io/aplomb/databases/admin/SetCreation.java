@@ -66,6 +66,10 @@ final class SetCreation {
                 given.engine().isGroup()
                         ? GaleraSetup.withArbitrator(given, nodes, cluster)
                         : given;
+        // A restore replaces the data, and not the administrator's parameters.
+        this.settings =
+                settings.withParameters(
+                        replaced().map(set -> set.settings().parameters()).orElse(Map.of()));
     }
 
     private boolean isKnownToAllMachines(Engine engine) {

@@ -2,6 +2,7 @@ package io.aplomb.system.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.databases.admin.DatabaseAdminClient;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,11 +55,15 @@ class PostgresqlFailoverTest {
         Instant beforeMistake = Instant.now().plusMillis(10);
         lab.cluster().await("that time", () -> Instant.now().isAfter(beforeMistake));
         lab.execute(lab.primary(), "DROP TABLE after_the_backup");
+        new DatabaseAdminClient(AdminSocket.of(lab.primary()).channel())
+                .setParameters("main", Map.of("work_mem", "9MB"));
 
         backup(lab, "restore main --time %s --confirm db:main".formatted(beforeMistake));
 
         lab.awaitWrite();
         lab.execute(lab.primary(), "TABLE after_the_backup");
+        lab.execute(
+                lab.primary(), "DO $$ BEGIN ASSERT current_setting('work_mem') = '9MB'; END $$");
     }
 
     private static void backup(DatabaseLab lab, String arguments) throws IOException {

@@ -189,7 +189,14 @@ final class RestoreCommand {
                         .formatted(
                                 set,
                                 primary,
-                                String.join(" ", spec.definition())
+                                String.join(
+                                                " ",
+                                                spec.definition().stream()
+                                                        .filter(
+                                                                option ->
+                                                                        !option.startsWith(
+                                                                                "--parameter."))
+                                                        .toList())
                                         .replace("--nodes=", "--machines=")));
         call.sets().restore(call, spec.on(nodes, primary));
         if (job.settings().imported()) {

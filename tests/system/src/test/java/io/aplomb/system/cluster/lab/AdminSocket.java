@@ -2,6 +2,7 @@ package io.aplomb.system.cluster.lab;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.aplomb.cluster.cli.AdminChannel;
 import io.aplomb.host.rpc.AdminClient;
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
@@ -58,6 +59,18 @@ public final class AdminSocket {
         return new AdminSocket(machine, limit);
     }
 
+    /** Returns a channel for the typed operations, some of which have no command. */
+    public AdminChannel channel() throws IOException {
+        return new AdminChannel(path(), new TestCaller(List.of(), ""));
+    }
+
+    /** The state directory may be a mount that only the machine sees. */
+    private Path path() throws IOException {
+        return Path.of(
+                "/proc/%d/root%s/admin.sock"
+                        .formatted(machine.init(), StateDisk.directory(machine)));
+    }
+
     /** Runs a command that reads no file. */
     public Result ask(String... arguments) throws IOException {
         return runWithInput("", arguments);
@@ -72,11 +85,7 @@ public final class AdminSocket {
      */
     public Result runWithInput(String input, String... arguments) throws IOException {
         TestCaller caller = new TestCaller(List.of(arguments), input);
-        // The state directory may be a mount that only the machine sees.
-        Path path =
-                Path.of(
-                        "/proc/%d/root%s/admin.sock"
-                                .formatted(machine.init(), StateDisk.directory(machine)));
+        Path path = path();
         FutureTask<Integer> command = new FutureTask<>(() -> AdminClient.execute(path, caller));
         Thread.ofVirtual().start(command);
         try {
