@@ -193,7 +193,6 @@ public record BrickReport(
         return state == other.state
                 && (pending > 0) == (other.pending > 0)
                 && protections.equals(other.protections)
-                && staleBricks.equals(other.staleBricks)
                 && splitFiles.equals(other.splitFiles)
                 && stalledFiles.equals(other.stalledFiles);
     }

@@ -10,6 +10,7 @@ import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
+import io.aplomb.system.cluster.lab.AdminSocket;
 import io.aplomb.system.cluster.lab.ClusterLab;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
@@ -185,6 +186,8 @@ class VolumeSoak {
                                 .output()
                                 .contains("only the offline brick on fs1 has the latest changes"));
         assertThat(lab.trySh("fs2", "cat %s/latest".formatted(MOUNT)).exitCode()).isNotZero();
+        assertThat(AdminSocket.of(lab.cluster().machine("fs2")).ask("volume", "status").text())
+                .contains("unavailable");
         lab.cluster().repair();
         lab.mountDisk("fs1", DISK);
         awaitSuccess("fs2", "grep new %s/latest".formatted(MOUNT));

@@ -5,22 +5,22 @@ import io.aplomb.storage.gluster.LocalBrick;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The online bricks that lack changes while another copy of their set is offline. An examination
  * reads all pending files, so it is repeated only when the online bricks change, or while it finds
- * a stale brick. Not thread-safe.
+ * a stale brick. Only {@link #reportedBy} is thread-safe.
  */
 final class StaleBricks {
     /** Heals between the online bricks can end the condition. */
     private static final long REPEAT_MS = 30_000;
 
-    private final Map<Brick, Finding> findings = new HashMap<>();
+    private final Map<String, Finding> findings = new ConcurrentHashMap<>();
 
     private record Finding(List<Brick> online, Set<String> stale, long timeMs) {
         boolean holds(List<Brick> onlineNow) {
@@ -29,15 +29,31 @@ final class StaleBricks {
         }
     }
 
-    /** Examines the pending files of a local brick, if that is due. */
-    void examine(Volume volume, LocalBrick local) throws IOException, InterruptedException {
+    /** Examines this machine's bricks if that is due, and commits a changed result. */
+    void check(VolumeStore store, Volume volume) throws IOException, InterruptedException {
+        for (Brick brick : volume.bricksOn(store.node().self())) {
+            examine(store.reachable(volume), new LocalBrick(volume.name(), brick));
+            Set<String> stale = reportedBy(brick.name());
+            if (!stale.equals(volume.report(brick).staleBricks())
+                    && store.node().view().hasQuorum()) {
+                store.update(
+                        volume.name(),
+                        known ->
+                                known.withReports(
+                                        List.of(known.report(brick).withStaleBricks(stale))));
+            }
+        }
+    }
+
+    private void examine(Volume volume, LocalBrick local) throws IOException, InterruptedException {
         List<Brick> set = volume.definition().setOf(local.brick());
         List<Brick> online = set.stream().filter(brick -> volume.report(brick).isOnline()).toList();
-        if (set.stream().allMatch(brick -> brick.arbiter() || online.contains(brick))) {
-            findings.remove(local.brick());
+        if (!online.contains(local.brick())
+                || set.stream().allMatch(brick -> brick.arbiter() || online.contains(brick))) {
+            findings.remove(local.brick().name());
             return;
         }
-        Finding known = findings.get(local.brick());
+        Finding known = findings.get(local.brick().name());
         if (known != null && known.holds(online)) {
             return;
         }
@@ -49,11 +65,11 @@ final class StaleBricks {
                 stale.add(other.name());
             }
         }
-        findings.put(local.brick(), new Finding(online, stale, SystemClock.nowMs()));
+        findings.put(local.brick().name(), new Finding(online, stale, SystemClock.nowMs()));
     }
 
     /** Returns the names of the bricks that lack changes of a local brick. */
-    Set<String> reportedBy(Brick brick) {
+    Set<String> reportedBy(String brick) {
         Finding finding = findings.get(brick);
         return finding == null ? Set.of() : finding.stale();
     }

@@ -48,6 +48,11 @@ final class Supervisor {
     private final Comparisons comparisons;
     private final Loop comparing;
 
+    private final StaleBricks staleBricks = new StaleBricks();
+
+    /** Finds the stale bricks. The main loop may then be waiting for the server that is lost. */
+    private final Loop examining;
+
     private final Map<Brick, BrickMonitor> monitors = new HashMap<>(); // confined to monitoring
 
     /** The latest reports, committed or not, by the name of the brick. */
@@ -56,7 +61,6 @@ final class Supervisor {
     // The following fields belong to the thread.
     private final Map<String, BrickWatch> watches = new HashMap<>();
     private BrickWatch healDaemonWatch = new BrickWatch(SystemClock.nowMs());
-    private final StaleBricks staleBricks = new StaleBricks();
     private final Map<String, String> failures = new HashMap<>();
 
     private Supervisor(
@@ -73,6 +77,7 @@ final class Supervisor {
         this.comparisons = new Comparisons(peers);
         this.comparing =
                 new Loop("comparison-" + name, this::compare, () -> INTERVAL_MS).onPlatformThread();
+        this.examining = new Loop("stale-" + name, this::examine, () -> INTERVAL_MS);
     }
 
     static Supervisor start(
@@ -84,6 +89,7 @@ final class Supervisor {
         supervisor.loop.start();
         supervisor.monitoring.start();
         supervisor.comparing.start();
+        supervisor.examining.start();
         return supervisor;
     }
 
@@ -92,6 +98,7 @@ final class Supervisor {
     }
 
     void stop() {
+        examining.stop();
         comparing.stop();
         monitoring.stop();
         loop.stop();
@@ -105,6 +112,7 @@ final class Supervisor {
                 .withPendingAtLeast(comparisons.pending())
                 .withFiles(known.splitFiles(), known.stalledFiles())
                 .withDiskFault(known.diskFault())
+                .withStaleBricks(staleBricks.reportedBy(fresh.brick()))
                 .withHealSecondsLeft(known.healSecondsLeft());
     }
 
@@ -117,6 +125,14 @@ final class Supervisor {
         Optional<Volume> volume = store.flatMap(each -> each.find(name));
         if (volume.isPresent()) {
             comparisons.check(store.orElseThrow(), volume.get());
+        }
+    }
+
+    private void examine() throws IOException, InterruptedException {
+        Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
+        Optional<Volume> volume = store.flatMap(each -> each.find(name));
+        if (volume.isPresent()) {
+            staleBricks.check(store.orElseThrow(), volume.get());
         }
     }
 
@@ -170,9 +186,6 @@ final class Supervisor {
             LocalBrick local = new LocalBrick(name, brick);
             BrickWatch watch =
                     watches.computeIfAbsent(brick.name(), _ -> new BrickWatch(SystemClock.nowMs()));
-            attempt(
-                    "examine the changes of " + brick.path(),
-                    () -> staleBricks.examine(store.reachable(volume), local));
             BrickReport report = observe(volume, local, watch);
             attempt("report " + brick.path(), () -> report(store, volume, brick, watch));
             if (!resting
@@ -301,7 +314,6 @@ final class Supervisor {
             report =
                     found.withState(watch.observe(found.state(), connected, SystemClock.nowMs()))
                             .withFiles(known.splitFiles(), known.stalledFiles())
-                            .withStaleBricks(staleBricks.reportedBy(local.brick()))
                             .withHealSecondsLeft(
                                     watch.takeSecondsLeft(found.pending(), SystemClock.nowMs()));
         } catch (IOException failed) {
@@ -310,7 +322,7 @@ final class Supervisor {
                     BrickReport.of(local.brick(), BrickState.EMPTY)
                             .withProtections(volume.report(local.brick()).protections());
         }
-        report = report.withDiskFault(volume.report(local.brick()).diskFault());
+        report = withOtherFindings(report, volume.report(local.brick()));
         latest.put(report.brick(), report);
         return report;
     }
@@ -321,15 +333,17 @@ final class Supervisor {
         BrickReport report = Objects.requireNonNull(latest.get(committed.brick()));
         if (store.node().view().hasQuorum()
                 && watch.takeReport(committed, report, SystemClock.nowMs())) {
-            // The monitor may have committed another verdict on the disk meanwhile.
             store.update(
                     name,
                     known ->
                             known.withReports(
-                                    List.of(
-                                            report.withDiskFault(
-                                                    known.report(brick).diskFault()))));
+                                    List.of(withOtherFindings(report, known.report(brick)))));
         }
+    }
+
+    /** Keeps what the other loops have committed. */
+    private static BrickReport withOtherFindings(BrickReport report, BrickReport committed) {
+        return report.withDiskFault(committed.diskFault()).withStaleBricks(committed.staleBricks());
     }
 
     private void restart(Volume volume, LocalBrick local, BrickReport report, Set<String> resting)
