@@ -48,10 +48,10 @@ class FailoverSimulationTest {
     void plantedFault_isDetected(PlantedFault fault) {
         int recordedSeed =
                 switch (fault) {
-                    case FREEZE_WITHOUT_DETACHING -> 8;
+                    case FREEZE_WITHOUT_DETACHING -> 150;
                     case FORCE_WITHOUT_CONSENT -> 0;
-                    case ACTIVATE_WITHOUT_DRAINING -> 1;
-                    case FREEZE_WITHOUT_OBSTACLE -> 0;
+                    case ACTIVATE_WITHOUT_DRAINING -> 4;
+                    case FREEZE_WITHOUT_OBSTACLE -> 1;
                     case NONE -> throw new IllegalArgumentException("no fault is planted");
                 };
         Seeds.assertFinds(
