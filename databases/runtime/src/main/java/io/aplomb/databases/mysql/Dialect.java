@@ -80,6 +80,9 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
      */
     Position applyRelayLog(Session session) throws IOException;
 
+    /** Ends a delay of the applier, if that is possible without discarding the relay log. */
+    void endDelay(Session session) throws IOException;
+
     /**
      * Stops the receiver and the applier, and rolls back a transaction that is only partly
      * received.

@@ -165,6 +165,17 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         if (status.isApplying() && !status.get("Using_Gtid").equals("No")) {
             return received(session);
         }
+        return restartApplier(session, "");
+    }
+
+    @Override
+    public void endDelay(Session session) throws IOException {
+        var _ = restartApplier(session, "MASTER_DELAY = 0,");
+    }
+
+    /** Takes further options of CHANGE MASTER, each with its comma. */
+    private Position restartApplier(Session session, String options) throws IOException {
+        ReplicaStatus status = status(session);
         session.execute("STOP SLAVE");
         List<Gtid> applied = appliedGtids(session);
         List<Transaction> pending = new ArrayList<>();
@@ -182,7 +193,10 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
             session.execute(
                     "CHANGE MASTER TO %s MASTER_USE_GTID = no, RELAY_LOG_FILE = %s, RELAY_LOG_POS = %d"
                             .formatted(
-                                    status.isConfigured() ? "" : "MASTER_HOST = 'none.invalid',",
+                                    options
+                                            + (status.isConfigured()
+                                                    ? ""
+                                                    : "MASTER_HOST = 'none.invalid',"),
                                     Session.literal(String.valueOf(first.file().getFileName())),
                                     first.offset()));
             Replica.startApplier(session, "START SLAVE SQL_THREAD");

@@ -178,6 +178,15 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
         return received;
     }
 
+    /** The change deletes the relay log if neither thread runs. */
+    @Override
+    public void endDelay(Session session) throws IOException {
+        if (status(session).get("Replica_IO_Running").matches("Yes|Connecting")) {
+            session.execute(
+                    "STOP REPLICA SQL_THREAD", "CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 0");
+        }
+    }
+
     /**
      * Stops the replication threads. STOP REPLICA waits a minute for the rest of a transaction,
      * even if the receiver has stopped. A killed coordinator ends at once. It is the oldest thread,

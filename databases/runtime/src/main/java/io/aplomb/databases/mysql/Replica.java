@@ -185,6 +185,7 @@ final class Replica {
         instance.requireMember();
         killIfWritable();
         Session session = instance.ensureRunning();
+        endDelay(session);
         stopReceiver(session);
         if (hasErrantTransactions(session)) {
             throw new IOException(ERRANT);
@@ -224,6 +225,9 @@ final class Replica {
      * @return false if a transaction cannot be applied
      */
     boolean detach(Session session, boolean urgent) throws IOException, InterruptedException {
+        if (urgent) {
+            endDelay(session);
+        }
         stopReceiver(session);
         if (!awaitApplied(session, dialect.applyRelayLog(session), urgent, Instance.LONG_LIMIT)) {
             return false;
@@ -239,6 +243,17 @@ final class Replica {
         ReplicaStatus status = dialect.status(session);
         if (status.isApplying() && !status.isReceiving()) {
             dialect.stopReplica(session);
+        }
+    }
+
+    /** A delay of a server that may be promoted now would last as an outage. */
+    private void endDelay(Session session) throws IOException, InterruptedException {
+        if (instance.environment().isPromotable() && dialect.status(session).isDelayed()) {
+            if (Clients.holdGlobalLock(session)) {
+                Clients.disconnect(
+                        session, Clients.Client::isOrdinary); // the applier could not stop
+            }
+            dialect.endDelay(session);
         }
     }
 

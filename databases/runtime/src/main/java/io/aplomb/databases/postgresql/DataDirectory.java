@@ -22,6 +22,7 @@ record DataDirectory(Installation installation) {
     private static final int CHECKPOINT_OFFSET = 32;
     private static final int SHUT_DOWN = 1;
     private static final long FIRST_USER_OID = 16384;
+    private static final int REFUSED_MODE = 0027;
     private static final int PORT_LINE = 3;
     private static final int SOCKET_LINE = 4;
 
@@ -163,6 +164,15 @@ record DataDirectory(Installation installation) {
                                 .isPresent();
         if (stale && Files.exists(lock)) {
             String _ = installation.account().run("rm", "-f", "--", lock.toString());
+        }
+    }
+
+    /** Removes the permissions of the directory with which the server refuses to start. */
+    void restrictMode() throws IOException, InterruptedException {
+        Path data = installation.data();
+        if (Files.isDirectory(data)
+                && ((int) Files.getAttribute(data, "unix:mode") & REFUSED_MODE) != 0) {
+            String _ = installation.account().run("chmod", "g-w,o-rwx", "--", data.toString());
         }
     }
 

@@ -102,10 +102,16 @@ final class Instance implements AutoCloseable {
         return Session.local(postmaster.socket(), user, database, timeout);
     }
 
-    /** Returns the names of the databases that accept connections. Thread-safe. */
+    /**
+     * Returns the names of the databases that accept connections. An interrupted {@code DROP
+     * DATABASE} leaves one that does not, with the limit -2. Thread-safe.
+     */
     List<String> databases() throws IOException {
         try (Session own = connect(Session.MONITOR, Session.TIMEOUT)) {
-            return own.rows("SELECT datname FROM pg_database WHERE datallowconn").stream()
+            return own
+                    .rows(
+                            "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2")
+                    .stream()
                     .map(List::getFirst)
                     .toList();
         }
@@ -208,6 +214,7 @@ final class Instance implements AutoCloseable {
             throws IOException, InterruptedException {
         kill();
         data.removeStaleLock();
+        data.restrictMode();
         ensureInstalled();
         Map<String, String> parameters = new HashMap<>(upstream);
         parameters.put(SynchronousStandbys.PARAMETER, SynchronousStandbys.format(quorum));

@@ -361,7 +361,7 @@ public final class PostgresqlServer implements DatabaseServer {
     public Position freeze() throws IOException, InterruptedException {
         selectVersion();
         standby.ensureRunning();
-        Lsn end = standby.detach();
+        Lsn end = standby.detachForPromotion();
         String lastWriteMs =
                 instance.session().text("SELECT coalesce(max(at_ms), 0) FROM aplomb.heartbeat");
         return end.toPosition(Long.parseLong(lastWriteMs));
@@ -374,7 +374,7 @@ public final class PostgresqlServer implements DatabaseServer {
         instance.requireOwnData();
         if (instance.data().isStandby()) {
             standby.ensureRunning();
-            Lsn end = standby.detach();
+            Lsn end = standby.detachForPromotion();
             requireLog(end, floor);
             instance.recordPromotion(
                     epoch + " " + instance.session().text(SessionSql.HISTORY_END),

@@ -9,10 +9,16 @@ import io.aplomb.linux.Processes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The detaching and the promotion of the local standby. Not thread-safe. */
 final class Standby {
+    private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
+    private static final String DELAY = "recovery_min_apply_delay";
+
     /** Time for which a query may hold up the replay before it is ended. */
     private static final Duration CONFLICT_LIMIT = Duration.ofMillis(200);
 
@@ -62,6 +68,19 @@ final class Standby {
         } else {
             instance.startStandby(Instance.DETACHED);
         }
+    }
+
+    /**
+     * Like {@link #detach}, for a server that may be promoted now. It first ends a delay of the
+     * replay, which would last as an outage.
+     */
+    Lsn detachForPromotion() throws IOException, InterruptedException {
+        if (environment.isPromotable()
+                && instance.session().holds("current_setting('%s') <> '0'".formatted(DELAY))) {
+            LOG.warn("{}: ending {} for a promotion", environment.settings().name(), DELAY);
+            instance.configure(Map.of(DELAY, "0"));
+        }
+        return detach();
     }
 
     /**

@@ -348,13 +348,17 @@ abstract class EngineScenarios {
     }
 
     @Test
-    void aDumpThatLocksAReplicaDoesNotHoldUpItsElection() throws Exception {
+    void neitherADumpNorADelayOnAReplicaHoldsUpItsElection() throws Exception {
         TestNode replica = nodes.get(1);
         try (Session dump = replica.administrator()) {
-            dump.execute("FLUSH TABLES WITH READ LOCK");
+            dump.execute(
+                    spell("STOP REPLICA"),
+                    spell("CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 3600"));
+            dump.execute(spell("START REPLICA"), "FLUSH TABLES WITH READ LOCK");
             write();
             awaitReceived(replica);
             replica.server().freeze();
+            assertThat(rows(replica)).containsAll(acknowledged);
             assertThat(dump.answers()).isFalse();
         }
         follow(replica, true);

@@ -393,6 +393,22 @@ final class PostgresqlObstaclesTest {
     }
 
     @Test
+    void aDatabaseWhoseRemovalWasInterrupted_isLeftOut() throws Exception {
+        primary.query("CREATE DATABASE broken");
+        primary.query("UPDATE pg_database SET datconnlimit = -2 WHERE datname = 'broken'");
+        assertThat(primary.server().databases()).contains("app").doesNotContain("broken");
+        primary.query("DROP DATABASE broken");
+    }
+
+    @Test
+    void aDataDirectoryThatTheGroupCanWrite_doesNotPreventTheStart() throws Exception {
+        replica.server().stop();
+        shell(replica, "chmod g+w .");
+        follow(Member.Request.NONE);
+        assertThat(replica.query("SELECT pg_is_in_recovery()")).isEqualTo("t");
+    }
+
+    @Test
     void aHungArchiveCommand_doesNotDelayTheShutdown() throws Exception {
         primary.query("ALTER SYSTEM SET archive_mode = on");
         primary.query("ALTER SYSTEM SET archive_command = 'echo $$ >../archiving; exec sleep 600'");

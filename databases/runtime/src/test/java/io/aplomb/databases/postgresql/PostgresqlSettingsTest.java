@@ -288,6 +288,12 @@ final class PostgresqlSettingsTest {
 
         standby().alterSystem("RESET recovery_min_apply_delay");
         awaitStandby(it -> !it.preventsPromotion() && it.problem().isEmpty());
+
+        standby().alterSystem("SET recovery_min_apply_delay = '1h'");
+        awaitStandby(Observation.Replica::preventsPromotion);
+        primary().query("CREATE TABLE public.delayed AS SELECT 1");
+        failOver();
+        assertThat(primary().query("TABLE public.delayed")).isEqualTo("1");
     }
 
     @Test
