@@ -108,8 +108,17 @@ record PemBundle(
      */
     PemBundle checked(String file) throws GeneralSecurityException {
         if (key == null || !KeyMatch.matches(key, certificates.getFirst())) {
+            boolean misplaced = false;
+            for (X509Certificate each : certificates) {
+                misplaced |= key != null && KeyMatch.matches(key, each);
+            }
             throw new GeneralSecurityException(
-                    "inconsistencies between private key and certificate loaded '" + file + "'.");
+                    "inconsistencies between private key and certificate loaded '"
+                            + file
+                            + "'."
+                            + (misplaced
+                                    ? " The certificate of this key must come before its chain."
+                                    : ""));
         }
         return this;
     }

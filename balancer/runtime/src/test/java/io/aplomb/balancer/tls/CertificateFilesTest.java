@@ -1,6 +1,7 @@
 package io.aplomb.balancer.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.balancer.model.CertificateSearch;
 import java.nio.file.Files;
@@ -58,6 +59,19 @@ class CertificateFilesTest {
                         Map.of());
 
         assertThat(CertificateFiles.withKey(file, search).key()).isNotNull();
+    }
+
+    @Test
+    void checked_chainBeforeTheCertificate_namesTheOrder() throws Exception {
+        PemBundle site = CertificateFiles.withKey(Path.of(resource()));
+        PemBundle reversed =
+                site.withChain(
+                        List.of(
+                                TestCertificate.root("root").certificate(),
+                                site.certificates().getFirst()));
+
+        assertThatThrownBy(() -> reversed.checked("site.pem"))
+                .hasMessageContaining("must come before its chain");
     }
 
     private void write(String name, String text) throws Exception {
