@@ -37,6 +37,8 @@ public final class RsyncClient {
 
     private static final int DELETIONS_LIMITED = 25;
 
+    private static final int PARTIAL_TRANSFER = 23;
+
     private static final int GREETING_TIMEOUT_MS = 30_000;
     private static final double MIB = 1 << 20;
 
@@ -240,15 +242,20 @@ public final class RsyncClient {
                     && status != FILES_VANISHED
                     && status != DELETIONS_LIMITED
                     && report.skippedDeletions() == 0) {
-                throw new IOException(
-                        report.firstError().isEmpty()
-                                ? "rsync has exited with status " + status
-                                : report.firstError());
+                throw new IOException(problem(status, report.firstError()));
             }
             return report;
         } finally {
             transfer = null;
         }
+    }
+
+    /** A source does not send the errors that it meets while it lists its files. */
+    private static String problem(int status, String firstError) {
+        if (status == PARTIAL_TRANSFER && firstError.startsWith("rsync error:")) {
+            return "the source could not read some files, or they were deleted while it listed them";
+        }
+        return firstError.isEmpty() ? "rsync has exited with status " + status : firstError;
     }
 
     /** Returns the node from which rsync is reading. */
