@@ -75,8 +75,10 @@ public final class Invariants {
      * Checks that a job was due between any two of its starts.
      *
      * @param runs the periods in which its runs were seen, with a holder for each run
+     * @param skewed the periods in which a machine's clock was ahead, so that it started runs early
      */
-    public static Optional<String> startedOnce(String job, Schedule schedule, List<Tenure> runs) {
+    public static Optional<String> startedOnce(
+            String job, Schedule schedule, List<Tenure> runs, List<Period> skewed) {
         Set<String> seen = new HashSet<>();
         List<Tenure> starts =
                 runs.stream()
@@ -86,7 +88,14 @@ public final class Invariants {
         for (int index = 1; index < starts.size(); index++) {
             Tenure earlier = starts.get(index - 1);
             Tenure later = starts.get(index);
-            if (schedule.nextMs(earlier.fromMs()) > later.fromMs()) {
+            boolean early =
+                    skewed.stream()
+                            .anyMatch(
+                                    period ->
+                                            period.fromMs() <= later.fromMs()
+                                                    && later.fromMs() <= period.toMs());
+            long latestMs = later.fromMs() + (early ? Condition.SKEW_S * 1000L : 0);
+            if (schedule.nextMs(earlier.fromMs()) > latestMs) {
                 return Optional.of(
                         "%s started twice: as %s at %s, and as %s at %s"
                                 .formatted(

@@ -22,9 +22,9 @@ class InvariantsTest {
         return Invariants.exclusive("the writer", tenures.all());
     }
 
-    private Optional<String> startedOnce() {
+    private Optional<String> startedOnce(Period... skewed) {
         return Invariants.startedOnce(
-                "tick", new Schedule("* * * * *", ZoneOffset.UTC), tenures.all());
+                "tick", new Schedule("* * * * *", ZoneOffset.UTC), tenures.all(), List.of(skewed));
     }
 
     @Test
@@ -94,6 +94,16 @@ class InvariantsTest {
         observe(65_000, "second");
 
         assertThat(startedOnce().orElseThrow()).startsWith("tick started twice: as first at");
+    }
+
+    @Test
+    void startedOnce_earlyRunOfAMachineWhoseClockIsAhead_passesOnlyDuringTheSkew() {
+        observe(60_100, "first");
+        observe(66_000);
+        observe(102_000, "early");
+
+        assertThat(startedOnce(new Period(90_000, 110_000))).isEmpty();
+        assertThat(startedOnce(new Period(0, 100_000))).isPresent();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.aplomb.platform.apply.Applier;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.drill.Condition;
 import io.aplomb.platform.drill.Invariants;
+import io.aplomb.platform.drill.Period;
 import io.aplomb.platform.drill.RandomRounds;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.ReportText;
@@ -126,6 +127,7 @@ public final class RandomDrill {
     private Report.Trial attempt(Round round, boolean isLast, Clients.Work work, RoleWatch roles)
             throws InterruptedException {
         List<DrillSite> sites = List.of(site);
+        long startMs = System.currentTimeMillis();
         try (WriteLoad committing = new WriteLoad(commits, sites, () -> site);
                 DaemonRestarts restarts =
                         new DaemonRestarts(lab, site.platform().machines().keySet(), note)) {
@@ -139,6 +141,9 @@ public final class RandomDrill {
                                                     round.description(),
                                                     () -> cause(round, trial.watch(), restarts)),
                                     drill.out());
+            if (round.condition().equals(Optional.of(Condition.CLOCK_SKEW))) {
+                roles.clockWasSkewed(new Period(startMs, System.currentTimeMillis()));
+            }
             List<String> violations = new ArrayList<>(roles.violations());
 
             try {

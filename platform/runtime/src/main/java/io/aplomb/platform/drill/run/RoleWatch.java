@@ -5,6 +5,7 @@ import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Invariants;
+import io.aplomb.platform.drill.Period;
 import io.aplomb.platform.drill.Tenures;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +30,7 @@ final class RoleWatch implements AutoCloseable {
     private final Desired desired;
     private final LabControl lab;
     private final Map<String, Tenures> roles = new LinkedHashMap<>();
+    private final List<Period> skewed = new CopyOnWriteArrayList<>();
     private final Loop loop;
     private volatile long observedMs = SystemClock.nowMs();
     private volatile long longestGapMs;
@@ -63,6 +66,11 @@ final class RoleWatch implements AutoCloseable {
         return Math.max(longestGapMs, SystemClock.nowMs() - observedMs);
     }
 
+    /** Records a period of the wall clock in which one machine's clock was ahead. */
+    void clockWasSkewed(Period period) {
+        skewed.add(period);
+    }
+
     /** Returns the violations so far. A worker that is not single has a resource per machine. */
     List<String> violations() {
         List<String> found = new ArrayList<>();
@@ -76,7 +84,8 @@ final class RoleWatch implements AutoCloseable {
         }
         for (Background each : desired.background()) {
             (each.isJob()
-                            ? Invariants.startedOnce(each.id(), each.schedule(), tenures(each.id()))
+                            ? Invariants.startedOnce(
+                                    each.id(), each.schedule(), tenures(each.id()), skewed)
                             : Invariants.exclusive("running " + each.id(), tenures(each.id())))
                     .ifPresent(found::add);
         }

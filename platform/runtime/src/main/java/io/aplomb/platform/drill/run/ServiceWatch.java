@@ -85,7 +85,10 @@ final class ServiceWatch {
                 violations.add("the alarms could not be read: " + unanswered.getMessage());
             }
         }
-        return trial.withService(check.measured(), violations);
+        // The limit does not apply to pages that the application itself keeps from working.
+        return pagesFail
+                ? trial.withViolations(violations)
+                : trial.withService(check.measured(), violations);
     }
 
     /** Returns the periods of the platform's alarms, converted from the wall clock. */
