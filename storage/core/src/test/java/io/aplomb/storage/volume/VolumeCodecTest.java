@@ -49,6 +49,14 @@ final class VolumeCodecTest {
         }
     }
 
+    @Test
+    void staleBricks_areStored() {
+        Volume sample = samples().getFirst();
+        BrickReport report = sample.report(sample.definition().bricks().getFirst());
+        Volume changed = sample.withReports(List.of(report.withStaleBricks(Set.of("a", "b"))));
+        assertThat(VolumeCodec.decode(VolumeCodec.encode(changed))).isEqualTo(changed);
+    }
+
     private static List<Volume> samples() {
         List<Brick> bricks = new ArrayList<>();
         List<BrickReport> reports = new ArrayList<>();
@@ -68,7 +76,7 @@ final class VolumeCodecTest {
                             DiskFault.UNKNOWN,
                             0,
                             0,
-                            Set.of("stale")));
+                            Set.of()));
         }
         Definition definition =
                 new Definition("id", true, 3, bricks, Map.of("one", "on", "two", "off"));
