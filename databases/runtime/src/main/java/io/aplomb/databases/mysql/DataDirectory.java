@@ -33,7 +33,9 @@ record DataDirectory(Account account, Path path) {
         /**
          * The system tables were repaired, and may have lost rows. Such a server is also suspect.
          */
-        REPAIRED;
+        REPAIRED,
+        /** The running server had the {@link StrictMode} before it began to replicate. */
+        STRICT_MODE;
 
         private String file() {
             return "aplomb-" + name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -334,7 +334,7 @@ final class Follower {
                         Session.literal(user),
                         Session.literal(upstream.password()),
                         position),
-                "SET GLOBAL relay_log_purge = ON");
-        Replica.startApplier(session, dialect.spell("START REPLICA"));
+                "SET GLOBAL relay_log_purge = ON",
+                dialect.spell("START REPLICA"));
     }
 }

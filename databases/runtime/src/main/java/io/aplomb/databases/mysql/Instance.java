@@ -228,6 +228,7 @@ final class Instance {
         command.addAll(replicationOptions());
         command.addAll(tlsOptions(data.path()));
         command.addAll(additionalOptions);
+        new StrictMode(this).forget();
         if (isMember()) {
             new UnsafeTables(this).noteUncleanStop();
             new SelfRepair(this).repairTruncatedAria();

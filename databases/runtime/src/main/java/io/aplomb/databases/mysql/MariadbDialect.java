@@ -199,7 +199,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                                                     : "MASTER_HOST = 'none.invalid',"),
                                     Session.literal(String.valueOf(first.file().getFileName())),
                                     first.offset()));
-            Replica.startApplier(session, "START SLAVE SQL_THREAD");
+            session.execute("START SLAVE SQL_THREAD");
         }
         return Gtid.position(
                 Stream.concat(applied.stream(), pending.stream().map(Transaction::gtid)).toList());

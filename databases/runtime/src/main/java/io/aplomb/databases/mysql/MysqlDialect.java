@@ -173,7 +173,7 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     public Position applyRelayLog(Session session) throws IOException {
         Position received = received(session);
         if (!status(session).isApplying() && !applied(session).includes(received)) {
-            Replica.startApplier(session, "START REPLICA SQL_THREAD");
+            session.execute("START REPLICA SQL_THREAD");
         }
         return received;
     }

@@ -141,8 +141,15 @@ record ParameterOptions(Instance instance) {
                                             || parameters().containsKey(row.get("Variable_name")))
                     .collect(
                             Collectors.toMap(
-                                    row -> row.get("Variable_name"), row -> row.get("Value")));
+                                    row -> row.get("Variable_name"), this::valueAsPrimary));
         }
+    }
+
+    private String valueAsPrimary(Session.Row variable) {
+        return variable.get("Variable_name").equals(StrictMode.VARIABLE)
+                        && new StrictMode(instance).isSuspended()
+                ? "ON"
+                : variable.get("Value");
     }
 
     private static String name(String option) {

@@ -111,6 +111,7 @@ final class Primary implements AutoCloseable {
     }
 
     void allowWrites(Session session) throws IOException {
+        new StrictMode(instance).resume(session);
         session.execute("SET GLOBAL read_only = OFF");
         if (instance.runsEvents()) {
             session.execute("SET GLOBAL event_scheduler = ON");

@@ -185,6 +185,7 @@ final class Replica {
         instance.requireMember();
         killIfWritable();
         Session session = instance.ensureRunning();
+        new StrictMode(instance).suspend(session);
         endDelay(session);
         stopReceiver(session);
         if (hasErrantTransactions(session)) {
@@ -219,12 +220,14 @@ final class Replica {
     }
 
     /**
-     * Stops receiving, applies everything that was received, and stops the applier.
+     * Stops receiving, applies everything that was received, and stops the applier. It leaves the
+     * {@link StrictMode} suspended.
      *
      * @param urgent whether readers that delay it are disconnected
      * @return false if a transaction cannot be applied
      */
     boolean detach(Session session, boolean urgent) throws IOException, InterruptedException {
+        new StrictMode(instance).suspend(session);
         if (urgent) {
             endDelay(session);
         }
@@ -295,21 +298,6 @@ final class Replica {
             if (!poll.pause()) {
                 return false;
             }
-        }
-    }
-
-    /**
-     * Runs a statement that starts the applier, which copies the global variables then. The log
-     * does not say that a session had turned {@code innodb_strict_mode} off, so the applier would
-     * refuse a table that the primary has accepted.
-     */
-    static void startApplier(Session session, String statement) throws IOException {
-        String strict = session.text("SELECT @@global.innodb_strict_mode + 0");
-        session.execute("SET GLOBAL innodb_strict_mode = OFF");
-        try {
-            session.execute(statement);
-        } finally {
-            session.execute("SET GLOBAL innodb_strict_mode = " + strict);
         }
     }
 }

@@ -738,6 +738,7 @@ abstract class EngineScenarios {
             follow(each, true);
         }
         assertThat(winner.server().awaitReplication(Polling.LIMIT)).isTrue();
+        awaitValue(winner, "SELECT @@global.innodb_strict_mode + 0", "1");
     }
 
     private void write() throws IOException {

@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -138,24 +136,19 @@ final class MariadbServerTest extends EngineScenarios {
         }
     }
 
+    /** A worker thread first uses InnoDB long after its start. */
     @Test
     void aTableThatNeedsTheLaxMode_isAppliedWithoutAClone() throws Exception {
-        String columns =
-                IntStream.range(0, 60)
-                        .mapToObj("c%d VARCHAR(200)"::formatted)
-                        .collect(Collectors.joining(", "));
-        try (Session client = primary().client()) {
-            client.execute(
-                    "SET SESSION innodb_strict_mode = OFF",
-                    "CREATE TABLE app.wide (id INT PRIMARY KEY, %s) CHARSET latin1"
-                            .formatted(columns),
-                    "INSERT INTO app.wide (id) VALUES (7)");
-            for (TestNode each : replicas()) {
-                awaitValue(each, "SELECT id FROM app.wide", "7");
-                awaitValue(each, "SELECT @@global.innodb_strict_mode + 0", "1");
-            }
-            client.execute("DROP TABLE app.wide");
+        setWorkers(2);
+        StrictModeScenario.run(this);
+        setWorkers(0);
+    }
+
+    private void setWorkers(int count) throws Exception {
+        try (Session session = replicas().getLast().administrator()) {
+            session.execute("STOP SLAVE", "SET GLOBAL slave_parallel_threads = " + count);
         }
+        follow(replicas().getLast(), true);
     }
 
     @Test

@@ -54,6 +54,11 @@ final class MysqlServerSoak extends EngineScenarios {
         waiting.get();
     }
 
+    @Test
+    void aTableThatNeedsTheLaxMode_isAppliedWithoutAClone() throws Exception {
+        StrictModeScenario.run(this);
+    }
+
     /** The receiver is likely to stop inside a transaction in one of the rounds. */
     @Test
     void aReplicaIsAttachedAgainUnderLoad() throws Exception {
