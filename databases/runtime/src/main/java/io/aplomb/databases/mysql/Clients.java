@@ -134,7 +134,7 @@ final class Clients {
     /**
      * Returns whether a session holds or awaits the global read lock for longer than the daemon's
      * lock_wait_timeout. The statements that change accounts ignore that timeout. Nothing is
-     * written.
+     * written, but MySQL refuses the check under super_read_only.
      */
     static boolean holdGlobalLock(Session session) throws IOException {
         try {

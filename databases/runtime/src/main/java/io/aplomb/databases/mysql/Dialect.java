@@ -81,7 +81,7 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     Position applyRelayLog(Session session) throws IOException;
 
     /** Ends a delay of the applier, if that is possible without discarding the relay log. */
-    void endDelay(Session session) throws IOException;
+    void endDelay(Session session) throws IOException, InterruptedException;
 
     /**
      * Stops the receiver and the applier, and rolls back a transaction that is only partly

@@ -169,7 +169,10 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     }
 
     @Override
-    public void endDelay(Session session) throws IOException {
+    public void endDelay(Session session) throws IOException, InterruptedException {
+        if (Clients.holdGlobalLock(session)) {
+            Clients.disconnect(session, Clients.Client::isOrdinary); // the applier could not stop
+        }
         var _ = restartApplier(session, "MASTER_DELAY = 0,");
     }
 

@@ -252,10 +252,6 @@ final class Replica {
     /** A delay of a server that may be promoted now would last as an outage. */
     private void endDelay(Session session) throws IOException, InterruptedException {
         if (instance.environment().isPromotable() && dialect.status(session).isDelayed()) {
-            if (Clients.holdGlobalLock(session)) {
-                Clients.disconnect(
-                        session, Clients.Client::isOrdinary); // the applier could not stop
-            }
             dialect.endDelay(session);
         }
     }
