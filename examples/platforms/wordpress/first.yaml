@@ -10,7 +10,7 @@ applications:
     on: [node1, node2]
     php: public
     files: site
-    build: 'ln -s "$FILES" public/wp-content/uploads'
+    build: 'ln -sT "$FILES" public/wp-content/uploads'
     environment:
       WORDPRESS_KEY: '{secret:wordpress-key}'
     port: 8080

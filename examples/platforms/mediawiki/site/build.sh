@@ -3,4 +3,4 @@
 set -e
 mkdir -p public
 for each in index.php api.php load.php rest.php thumb.php resources skins extensions; do ln -s "/usr/share/mediawiki/$each" public/; done
-ln -s "$FILES" public/images
+ln -sT "$FILES" public/images

@@ -4,6 +4,6 @@ set -eu
 tar -C /usr/share/redmine -ch --exclude ./instances --exclude ./Gemfile.lock --exclude ./config/database.yml . | tar x
 mkdir -p instances/default/config instances/default/tmp "$FILES/attachments" "$FILES/imports"
 cp config/database.yml instances/default/config
-ln -s "$FILES/attachments" instances/default/files
-ln -s "$FILES/imports" instances/default/tmp/imports
+ln -sT "$FILES/attachments" instances/default/files
+ln -sT "$FILES/imports" instances/default/tmp/imports
 bundle install --local

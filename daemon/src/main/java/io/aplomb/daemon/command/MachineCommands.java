@@ -76,7 +76,8 @@ public final class MachineCommands {
                 List.of(
                         "This token admits one machine and expires in an hour. On that"
                                 + " machine, run aplomb host auth NAME or, to join the cluster"
-                                + " of this one, aplomb cluster join NAME. Both ask for the token."));
+                                + " of this one, aplomb cluster join NAME. Both ask for the token, as"
+                                + " does aplomb apply."));
         return 0;
     }
 

@@ -4,6 +4,7 @@ import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.api.verdict.PlatformProblem.Impact;
 import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.api.verdict.PlatformVerdict.PartSummary;
+import io.aplomb.api.verdict.PlatformVerdict.RedundancyState;
 import io.aplomb.base.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,14 @@ public final class VerdictText {
                     case UNKNOWN -> ", and is not in a cluster";
                 };
         return switch (verdict.state()) {
-            case SERVING -> (verdict.parts().isEmpty() ? "is running" : "is serving") + redundancy;
+            case SERVING -> {
+                if (!verdict.parts().isEmpty()) {
+                    yield "is serving" + redundancy;
+                }
+                yield verdict.redundancy() == RedundancyState.UNKNOWN
+                        ? "is running" + redundancy
+                        : "is running, but has no application, database or resource";
+            }
             case STANDBY -> "is the standby site" + redundancy;
             case DOWN -> "has an outage";
             case UNKNOWN -> "cannot be judged from this machine; try another";

@@ -103,6 +103,19 @@ class StatusTextTest {
     }
 
     @Test
+    void verdict_ofAnEmptyCluster_claimsNoRedundancy() {
+        var verdict =
+                new PlatformVerdict(
+                        PlatformVerdict.ServiceState.SERVING,
+                        PlatformVerdict.RedundancyState.REDUNDANT,
+                        List.of(),
+                        List.of());
+
+        assertThat(VerdictText.of("a", verdict))
+                .isEqualTo("OK: a is running, but has no application, database or resource\n");
+    }
+
+    @Test
     void of_clusterWithFailures_showsEverythingButTheOldStateOfAnUnreachableMachine() {
         var cluster =
                 new ClusterOverview(

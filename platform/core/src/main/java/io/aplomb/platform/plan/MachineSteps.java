@@ -194,7 +194,9 @@ record MachineSteps(Draft draft) {
                         draft.obstacles.add(
                                 "%s lacks %s".formatted(machine, String.join(", ", what)));
                     } else {
-                        draft.notes.add("%s needs %s".formatted(machine, String.join(", ", what)));
+                        draft.notes.add(
+                                "%s has not been checked; it needs %s"
+                                        .formatted(machine, String.join(", ", what)));
                     }
                 });
     }

@@ -141,7 +141,7 @@ class PlatformCommandsTest {
                 .contains(
                         "moves by ARP",
                         "start web-b-8080",
-                        "a needs the program useradd, the program server, the package postgresql");
+                        "a has not been checked; it needs the program useradd, the program server, the package postgresql");
     }
 
     @Test
