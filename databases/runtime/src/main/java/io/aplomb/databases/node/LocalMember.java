@@ -99,6 +99,7 @@ final class LocalMember {
     private long answeredMs = SystemClock.nowMs();
 
     private final StallWatch stalls;
+    private final SlowCommits slowCommits = new SlowCommits();
 
     /** Whether a switchover is due to the stalls. Confined to their loop. */
     private boolean handsOverForStalls;
@@ -135,7 +136,9 @@ final class LocalMember {
                         store,
                         environment,
                         server,
-                        observed -> coverage.annotated(lag.measured(store.set(), observed)),
+                        observed ->
+                                slowCommits.annotated(
+                                        coverage.annotated(lag.measured(store.set(), observed))),
                         session);
         this.lagMeter =
                 new Loop(
@@ -402,12 +405,18 @@ final class LocalMember {
         ReplicaSet set = store.set();
         long stepCount = worker.stepCount();
         Duration hangLimit = set.settings().duration(Option.HANG_TIMEOUT);
-        stalls.probeStarted(SystemClock.nowMs());
+        long startMs = SystemClock.nowMs();
+        stalls.probeStarted(startMs);
         Health health =
                 server.probe(
                         hangLimit.dividedBy(TIMEOUTS_OF_A_HANG),
                         set.settings().duration(Option.REPLICA_TIMEOUT));
         lastHealth = health;
+        if (!isWriter(set)) {
+            slowCommits.reset();
+        } else if (health == Health.ALIVE) {
+            slowCommits.committed(startMs, SystemClock.nowMs());
+        }
         worker.probed(stepCount, health == Health.UNACKNOWLEDGED);
         if (health == Health.UNACKNOWLEDGED && set.isGalera()) {
             worker.cancelFollow(); // its planner then takes the server out

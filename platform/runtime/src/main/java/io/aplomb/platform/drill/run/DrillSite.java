@@ -3,6 +3,9 @@ package io.aplomb.platform.drill.run;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.api.verdict.PlatformProblem;
+import io.aplomb.api.verdict.PlatformVerdict;
+import io.aplomb.api.verdict.ProblemKind;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.failover.Change;
@@ -107,6 +110,14 @@ record DrillSite(Desired desired, Cluster cluster, Optional<Power> power) {
     /** Returns the first problem of the status. */
     Optional<String> problem() throws IOException {
         return Health.problems(desired, cluster.snapshot()).stream().findFirst();
+    }
+
+    /** Returns the status's warnings about database servers, which are not shortfalls. */
+    List<String> serverWarnings() throws IOException {
+        return PlatformVerdict.of(cluster.snapshot()).allProblems().stream()
+                .filter(each -> each.kind() == ProblemKind.DATABASE_MEMBER)
+                .map(PlatformProblem::text)
+                .toList();
     }
 
     /** Waits until the status has no problem. */

@@ -19,7 +19,11 @@ final class StatusWatch implements AutoCloseable {
     private final List<StatusSample> samples = new CopyOnWriteArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    StatusWatch(DrillSite site, Supplier<Optional<String>> clientProblem) {
+    /** The warnings from before the round, which cannot explain its outage. */
+    private final List<String> earlierWarnings;
+
+    StatusWatch(DrillSite site, Supplier<Optional<String>> clientProblem) throws IOException {
+        this.earlierWarnings = site.serverWarnings();
         this.site = site;
         this.clientProblem = clientProblem;
         Thread.ofVirtual().start(this::watch);
@@ -41,7 +45,7 @@ final class StatusWatch implements AutoCloseable {
 
     private boolean hasNoProblem() {
         try {
-            return site.problem().isEmpty();
+            return site.problem().isEmpty() && earlierWarnings.containsAll(site.serverWarnings());
         } catch (IOException _) {
             return false;
         }
