@@ -192,12 +192,15 @@ final class AddressAgent implements ResourceAgent {
     }
 
     private void announce(AddressParameters wanted, Link link) throws SystemCallException {
-        arpSender.announce(
-                wanted.ip(),
-                link,
-                wanted.announcements(),
-                wanted.announceIntervalMs(),
-                wanted.announceForever());
+        arpSender.announce(wanted.ip(), link, wanted.announcements(), wanted.announceIntervalMs());
+    }
+
+    /**
+     * Announces an address that the monitor has just found. A timer would go on after the watchdog
+     * has removed the address, and would draw the clients away from its new holder.
+     */
+    private void refresh(AddressParameters wanted, Link link) {
+        arpSender.refresh(wanted.ip(), link, wanted.refreshes(), wanted.announceIntervalMs());
     }
 
     private static boolean isOn(InterfaceAddress existing, AddressParameters wanted, Link link) {
@@ -246,6 +249,7 @@ final class AddressAgent implements ResourceAgent {
         if (link.isPresent() && !link.get().up()) {
             return Failure.error("interface " + link.get().name() + " is down");
         }
+        link.ifPresent(holder -> refresh(wanted, holder));
         return MonitorResult.RUNNING;
     }
 
@@ -262,6 +266,8 @@ final class AddressAgent implements ResourceAgent {
         if (!existing.stream().allMatch(copy -> isOn(copy, wanted, best.get()))) {
             LOG.warn("moving {} to {}", wanted.ip(), best.get().name());
             move(network, wanted, existing, best.get(), existing.getFirst().address().prefixBits());
+        } else {
+            refresh(wanted, best.get());
         }
         return MonitorResult.RUNNING;
     }

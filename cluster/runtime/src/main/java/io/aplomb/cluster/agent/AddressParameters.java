@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param broadcast {@code +}, {@code -}, an address, or empty to let the agent choose
  * @param label the label suffix that follows the interface name and a colon, or empty for none
  * @param announcements the number of announcements to send to neighbours; 0 for none
+ * @param refreshes the number of announcements to send whenever a monitor finds the address
  */
 record AddressParameters(
         IpAddress ip,
@@ -33,7 +34,7 @@ record AddressParameters(
         String label,
         int announcements,
         long announceIntervalMs,
-        boolean announceForever,
+        int refreshes,
         boolean prefixRoute,
         long preferredS) {
 
@@ -72,7 +73,7 @@ record AddressParameters(
                         alias < 0 ? "" : nic.substring(alias + 1).replaceFirst("[,\\s].*", "")),
                 (int) number(call, "arp_count", 5),
                 Math.max(1, number(call, "arp_interval", 200)),
-                number(call, "arp_count_refresh", 0) > 0,
+                (int) number(call, "arp_count_refresh", 0),
                 !isTrue(call, "noprefixroute"),
                 preferred(call));
     }

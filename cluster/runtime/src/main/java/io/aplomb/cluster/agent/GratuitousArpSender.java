@@ -36,36 +36,53 @@ final class GratuitousArpSender implements Closeable {
      * Announces an address on an interface and schedules the repetitions.
      *
      * @param count the total number of announcements
-     * @param refresh whether to repeat indefinitely
      */
-    void announce(IpAddress address, Link link, int count, long intervalMs, boolean refresh)
+    void announce(IpAddress address, Link link, int count, long intervalMs)
             throws SystemCallException {
         cancelAnnouncements(address);
         if (link.mac().isEmpty() || count <= 0) {
             return; // the link type has no neighbours, or announcements are disabled
         }
         send(address, link);
-        if (count > 1 || refresh) {
+        if (count > 1) {
             int[] remaining = {count - 1};
             repeated.put(
                     address,
                     thread.scheduleAtFixedRate(
-                            () -> repeat(address, link, remaining, refresh),
+                            () -> repeat(address, link, remaining),
                             intervalMs,
                             intervalMs,
                             TimeUnit.MILLISECONDS));
         }
     }
 
-    private void repeat(IpAddress address, Link link, int[] remaining, boolean refresh) {
+    /**
+     * Like {@link #announce}, for an address that has not moved. It leaves pending repetitions
+     * alone, and only logs a failure.
+     */
+    void refresh(IpAddress address, Link link, int count, long intervalMs) {
+        try {
+            if (!repeated.containsKey(address)) {
+                announce(address, link, count, intervalMs);
+            }
+        } catch (SystemCallException refused) {
+            warn(address, link, refused);
+        }
+    }
+
+    private void repeat(IpAddress address, Link link, int[] remaining) {
         try {
             send(address, link);
         } catch (SystemCallException refused) {
-            LOG.warn("cannot announce {} on {}: {}", address, link.name(), refused.getMessage());
+            warn(address, link, refused);
         }
-        if (--remaining[0] <= 0 && !refresh) {
+        if (--remaining[0] <= 0) {
             cancelAnnouncements(address);
         }
+    }
+
+    private static void warn(IpAddress address, Link link, SystemCallException refused) {
+        LOG.warn("cannot announce {} on {}: {}", address, link.name(), refused.getMessage());
     }
 
     /**

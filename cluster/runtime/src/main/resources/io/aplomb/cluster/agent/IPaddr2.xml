@@ -44,8 +44,8 @@ unique_clone_address).
       <content type="integer" default="5"/>
     </parameter>
     <parameter name="arp_count_refresh" unique="0" required="0">
-      <longdesc lang="en">If not 0, the announcements are repeated for as long as the address is on this node.</longdesc>
-      <shortdesc lang="en">Announce indefinitely</shortdesc>
+      <longdesc lang="en">The number of announcements sent whenever a monitor finds the address on this node.</longdesc>
+      <shortdesc lang="en">Announcements of a monitor</shortdesc>
       <content type="integer" default="0"/>
     </parameter>
     <parameter name="noprefixroute" unique="0" required="0">

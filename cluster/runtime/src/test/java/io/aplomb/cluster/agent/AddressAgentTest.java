@@ -26,6 +26,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ class AddressAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "IPaddr2");
     private static final int ETHERTYPE_ARP = 0x0806;
+
+    /** Sender and target are both 192.0.2.80, which RFC 5227 calls an announcement. */
+    private static final String ANNOUNCEMENT = "c0000250ffffffffffffc0000250";
 
     @BeforeEach
     void requirePrivileges() {
@@ -67,12 +71,18 @@ class AddressAgentTest {
         return machine.run(
                 () -> {
                     try (GratuitousArpSender arpSender = new GratuitousArpSender()) {
-                        return agent(arpSender)
-                                .perform(
-                                        new AgentCall("vip", NAME, operation, 20_000, parameters),
-                                        new Interruption());
+                        return perform(arpSender, operation, parameters);
                     }
                 });
+    }
+
+    private static AgentResult perform(
+            GratuitousArpSender arpSender, String operation, Map<String, String> parameters)
+            throws Exception {
+        return agent(arpSender)
+                .perform(
+                        new AgentCall("vip", NAME, operation, 20_000, parameters),
+                        new Interruption());
     }
 
     @Test
@@ -254,39 +264,75 @@ class AddressAgentTest {
     @Test
     void start_sendsGratuitousArpImmediately() throws Exception {
         try (NetworkThread machine = machine()) {
+            assertAnnounces(machine, "start", "arp_count");
+        }
+    }
+
+    /** A daemon that has restarted finds the address without starting it. */
+    @Test
+    void monitor_withRefresh_announcesTheAddress() throws Exception {
+        try (NetworkThread machine = machine()) {
+            machine.ip("address add 192.0.2.80/24 dev left");
+            assertAnnounces(machine, "monitor", "arp_count_refresh");
+        }
+    }
+
+    /** The watchdog removes an address without the agent's stop. */
+    @Test
+    void refresh_endsWhenTheAddressIsGone() throws Exception {
+        Map<String, String> lost = announced("192.0.2.81", "arp_count_refresh", 1);
+        try (NetworkThread machine = machine();
+                GratuitousArpSender arpSender = machine.run(GratuitousArpSender::new)) {
+            machine.run(() -> perform(arpSender, "start", lost));
+            machine.ip("address del 192.0.2.81/24 dev left");
             List<String> received =
                     machine.run(
                             () -> {
-                                try (GratuitousArpSender arpSender = new GratuitousArpSender();
-                                        Poller poller = Poller.open();
-                                        RawSocket socket =
-                                                RawSocket.open(
-                                                        SocketAddresses.AF_PACKET,
-                                                        RawSocket.SOCK_RAW,
-                                                        ETHERTYPE_ARP << 8 & 0xff00
-                                                                | ETHERTYPE_ARP >> 8)) {
-                                    agent(arpSender)
-                                            .perform(
-                                                    new AgentCall(
-                                                            "vip",
-                                                            NAME,
-                                                            "start",
-                                                            20_000,
-                                                            Map.of(
-                                                                    "ip",
-                                                                    "192.0.2.80",
-                                                                    "arp_count",
-                                                                    "3",
-                                                                    "arp_interval",
-                                                                    "1")),
-                                                    new Interruption());
-                                    return frames(poller, socket, 3);
+                                try (Poller poller = Poller.open();
+                                        RawSocket socket = arpSocket()) {
+                                    perform(arpSender, "monitor", lost);
+                                    perform(
+                                            arpSender,
+                                            "start",
+                                            announced("192.0.2.80", "arp_count", 20));
+                                    return frames(poller, socket, 20);
                                 }
                             });
-            assertThat(received).hasSizeGreaterThanOrEqualTo(3);
-            // Sender and target are both the address, which RFC 5227 calls an announcement.
-            assertThat(received).allMatch(frame -> frame.contains("c0000250ffffffffffffc0000250"));
+            assertThat(received).allMatch(frame -> frame.contains(ANNOUNCEMENT));
         }
+    }
+
+    /** Returns parameters with one announcement at the start, unless the count is that one. */
+    private static Map<String, String> announced(String ip, String countName, int count) {
+        Map<String, String> parameters =
+                new HashMap<>(Map.of("ip", ip, "arp_interval", "1", "arp_count", "1"));
+        parameters.put(countName, Integer.toString(count));
+        return parameters;
+    }
+
+    private static void assertAnnounces(NetworkThread machine, String operation, String countName)
+            throws Exception {
+        List<String> received =
+                machine.run(
+                        () -> {
+                            try (GratuitousArpSender arpSender = new GratuitousArpSender();
+                                    Poller poller = Poller.open();
+                                    RawSocket socket = arpSocket()) {
+                                perform(
+                                        arpSender,
+                                        operation,
+                                        announced("192.0.2.80", countName, 3));
+                                return frames(poller, socket, 3);
+                            }
+                        });
+        assertThat(received).allMatch(frame -> frame.contains(ANNOUNCEMENT));
+    }
+
+    private static RawSocket arpSocket() throws IOException {
+        return RawSocket.open(
+                SocketAddresses.AF_PACKET,
+                RawSocket.SOCK_RAW,
+                ETHERTYPE_ARP << 8 & 0xff00 | ETHERTYPE_ARP >> 8);
     }
 
     private static List<String> frames(Poller poller, RawSocket socket, int count)
