@@ -138,17 +138,17 @@ final class ResponseReader {
             sender.observer().responseReceived(head.status());
         }
         countResponse();
+        if (MessageHeads.bindsConnection(head)) {
+            server.bindToClient();
+            stream.bindToServer();
+        }
         BodyKind kind = body.kind();
         boolean keepServer =
                 head.isPersistent()
                         && !closeRequested
                         && kind != BodyKind.UNTIL_CLOSE
                         && kind != BodyKind.TUNNEL
-                        && !mayBeFollowedByBody(server);
-        if (MessageHeads.bindsConnection(head)) {
-            server.bindToClient();
-            stream.bindToServer();
-        }
+                        && (server.isBoundToClient() || !mayBeFollowedByBody(server));
         server.beforeRules(head);
         HopFields.afterReceive(head);
         return keepServer;

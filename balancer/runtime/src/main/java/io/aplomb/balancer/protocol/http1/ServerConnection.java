@@ -136,6 +136,10 @@ final class ServerConnection extends ServerHandler {
         endUse();
     }
 
+    boolean isBoundToClient() {
+        return authenticated;
+    }
+
     void bindToClient() {
         authenticated = true;
         makePrivate();

@@ -262,6 +262,22 @@ class ForwardingTest {
     }
 
     @Test
+    void challenge_inAResponseToHead_keepsTheServersConnection() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = RunningProxy.start(config(origin));
+                Wire client = proxy.connect("f")) {
+            client.send("HEAD / HTTP/1.1\r\nhost: h\r\n\r\n");
+            Wire server = origin.accept();
+            server.readHead();
+            server.send(
+                    "HTTP/1.1 401 Who\r\nwww-authenticate: NTLM x\r\ncontent-length: 5\r\n\r\n");
+            assertThat(client.readHead()).startsWith("HTTP/1.1 401 ");
+            client.send("HEAD / HTTP/1.1\r\nhost: h\r\nauthorization: NTLM y\r\n\r\n");
+            assertThat(server.readHead()).contains("NTLM y");
+        }
+    }
+
+    @Test
     void eventStream_whoseClientCloses_endsBeforeTheNextEvent() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin));
