@@ -47,10 +47,12 @@ final class SlowCommits {
         contrary = 0;
     }
 
-    /** Returns the observation of a primary with the warning, unless it has another problem. */
+    /** Returns the observation of a primary with the warning, after any other problem. */
     synchronized Observation annotated(Observation observed) {
-        return slow && observed instanceof Observation.Primary it && it.problem().isEmpty()
-                ? new Observation.Primary(it.position(), it.quorum(), it.attached(), PROBLEM)
-                : observed;
+        if (slow && observed instanceof Observation.Primary it) {
+            String problem = it.problem().isEmpty() ? PROBLEM : it.problem() + "; " + PROBLEM;
+            return new Observation.Primary(it.position(), it.quorum(), it.attached(), problem);
+        }
+        return observed;
     }
 }

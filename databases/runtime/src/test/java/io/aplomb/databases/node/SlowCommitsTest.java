@@ -28,7 +28,8 @@ class SlowCommitsTest {
     void aLastingDelay_isReportedUntilItHasEnded() {
         probe(5, 1_100);
         assertThat(problem("")).isEqualTo(SlowCommits.PROBLEM);
-        assertThat(problem("the disk is full")).isEqualTo("the disk is full");
+        assertThat(problem("a table is unlogged"))
+                .isEqualTo("a table is unlogged; " + SlowCommits.PROBLEM);
 
         probe(3, 10);
         probe(1, 1_100);

@@ -142,7 +142,7 @@ public final class Diagnosis {
             add(
                     "no-current-copy",
                     true,
-                    "only the offline brick on %s has the latest changes, so clients receive errors"
+                    "only the offline brick on %s has the latest changes, so the changed files cannot be used"
                             .formatted(nodes),
                     "bring back " + nodes + " with its disk");
         }

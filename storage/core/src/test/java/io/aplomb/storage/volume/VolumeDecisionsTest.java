@@ -403,7 +403,7 @@ class VolumeDecisionsTest {
                 .filteredOn(problem -> problem.severe())
                 .extracting(problem -> problem.text())
                 .containsExactly(
-                        "only the offline brick on a has the latest changes, so clients receive errors");
+                        "only the offline brick on a has the latest changes, so the changed files cannot be used");
         assertThat(Diagnosis.of(with(stale, A, ONLINE, 3), "", List.of()).state())
                 .hasToString("healing");
     }
