@@ -80,7 +80,7 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
      */
     Position applyRelayLog(Session session) throws IOException;
 
-    /** Ends a delay of the applier, if that is possible without discarding the relay log. */
+    /** Ends a delay of the applier, and keeps what is left to apply. The receiver is stopped. */
     void endDelay(Session session) throws IOException, InterruptedException;
 
     /**

@@ -174,6 +174,10 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
             Clients.disconnect(session, Clients.Client::isOrdinary); // the applier could not stop
         }
         var _ = restartApplier(session, "MASTER_DELAY = 0,");
+        if (status(session).isDelayed()) {
+            // This discards the relay log, in which nothing was left to apply.
+            session.execute("CHANGE MASTER TO MASTER_DELAY = 0");
+        }
     }
 
     /** Takes further options of CHANGE MASTER, each with its comma. */

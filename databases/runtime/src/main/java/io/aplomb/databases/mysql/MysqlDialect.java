@@ -178,13 +178,20 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
         return received;
     }
 
-    /** The change deletes the relay log if neither thread runs. */
+    /**
+     * While neither thread runs, the change deletes the relay log unless it names a position in it
+     * (manual, "CHANGE REPLICATION SOURCE TO Statement"), which auto-positioning forbids.
+     */
     @Override
     public void endDelay(Session session) throws IOException {
-        if (status(session).get("Replica_IO_Running").matches("Yes|Connecting")) {
-            session.execute(
-                    "STOP REPLICA SQL_THREAD", "CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 0");
-        }
+        session.execute("STOP REPLICA");
+        ReplicaStatus status = status(session);
+        session.execute(
+                ("CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 0, SOURCE_AUTO_POSITION = 0,"
+                                + " RELAY_LOG_FILE = %s, RELAY_LOG_POS = %d")
+                        .formatted(
+                                Session.literal(status.get("Relay_Log_File")),
+                                status.row().number("Relay_Log_Pos")));
     }
 
     /**

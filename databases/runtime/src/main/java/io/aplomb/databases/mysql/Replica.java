@@ -186,15 +186,15 @@ final class Replica {
         killIfWritable();
         Session session = instance.ensureRunning();
         new StrictMode(instance).suspend(session);
-        endDelay(session);
         stopReceiver(session);
         if (hasErrantTransactions(session)) {
             throw new IOException(ERRANT);
         }
-        ReplicaStatus status = dialect.status(session);
         if (dialect.hasFilter(session)) {
             throw new IOException(FILTERED);
         }
+        endDelay(session);
+        ReplicaStatus status = dialect.status(session);
         // A second call must not make the applier begin a long transaction again.
         Position known = frozenAt;
         Position received =
@@ -228,10 +228,10 @@ final class Replica {
      */
     boolean detach(Session session, boolean urgent) throws IOException, InterruptedException {
         new StrictMode(instance).suspend(session);
+        stopReceiver(session);
         if (urgent) {
             endDelay(session);
         }
-        stopReceiver(session);
         if (!awaitApplied(session, dialect.applyRelayLog(session), urgent, Instance.LONG_LIMIT)) {
             return false;
         }

@@ -349,19 +349,21 @@ abstract class EngineScenarios {
 
     @Test
     void neitherADumpNorADelayOnAReplicaHoldsUpItsElection() throws Exception {
-        TestNode replica = nodes.get(1);
-        try (Session dump = replica.administrator()) {
-            dump.execute(
-                    spell("STOP REPLICA"),
-                    spell("CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 3600"));
-            dump.execute(spell("START REPLICA"), "FLUSH TABLES WITH READ LOCK");
-            write();
-            awaitReceived(replica);
-            replica.server().freeze();
-            assertThat(rows(replica)).containsAll(acknowledged);
-            assertThat(dump.answers()).isFalse();
-        }
-        follow(replica, true);
+        new DelayScenario(this, nodes.get(1)).underADump();
+    }
+
+    @Test
+    void aShortDelayEndsInAnElection() throws Exception {
+        new DelayScenario(this, nodes.get(1)).withNothingToApply();
+    }
+
+    @Test
+    void aDelayEndsInAnElectionAfterACrash() throws Exception {
+        new DelayScenario(this, nodes.get(1)).afterACrash();
+    }
+
+    boolean hasAcknowledgedRows(TestNode node) throws Exception {
+        return rows(node).containsAll(acknowledged);
     }
 
     void awaitReceived(TestNode replica) throws Exception {
@@ -715,7 +717,7 @@ abstract class EngineScenarios {
         return (Observation.Primary) primary().server().observe();
     }
 
-    private String spell(String text) throws Exception {
+    String spell(String text) throws Exception {
         return new Instance(primary(), Installation.find(primary())).dialect().spell(text);
     }
 
@@ -741,7 +743,7 @@ abstract class EngineScenarios {
         awaitValue(winner, "SELECT @@global.innodb_strict_mode + 0", "1");
     }
 
-    private void write() throws IOException {
+    void write() throws IOException {
         String key = Integer.toString(keys.incrementAndGet());
         try (Session client = primary().client()) {
             client.execute("INSERT INTO app.t VALUES (" + key + ")");
