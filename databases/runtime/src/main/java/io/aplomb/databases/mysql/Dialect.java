@@ -81,7 +81,7 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     Position applyRelayLog(Session session) throws IOException;
 
     /** Ends a delay of the applier, and keeps what is left to apply. The receiver is stopped. */
-    void endDelay(Session session) throws IOException, InterruptedException;
+    void endDelay(Session session) throws IOException;
 
     /**
      * Stops the receiver and the applier, and rolls back a transaction that is only partly
@@ -137,6 +137,11 @@ sealed interface Dialect permits MariadbDialect, MysqlDialect {
     /** Returns whether a replication filter is set, also on a server that has just started. */
     default boolean hasFilter(Session session) throws IOException {
         return status(session).isFiltered();
+    }
+
+    /** Returns whether {@link #applyRelayLog} cannot find the transactions in the relay log. */
+    default boolean hasUnreadableLog(Session session) throws IOException {
+        return false;
     }
 
     /** Returns the state of replication, which has no columns on a server without a primary. */

@@ -154,6 +154,9 @@ final class Inspector {
                 errors.add(error);
             }
         }
+        if (instance.dialect().hasUnreadableLog(session)) {
+            errors.add(Replica.ENCRYPTED);
+        }
         instance.dialect().diagnose(session, errors, warnings);
         warnings.add("the server will be restarted once, and Aplomb will start it from then on");
     }

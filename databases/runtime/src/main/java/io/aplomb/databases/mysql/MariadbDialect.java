@@ -169,10 +169,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
     }
 
     @Override
-    public void endDelay(Session session) throws IOException, InterruptedException {
-        if (Clients.holdGlobalLock(session)) {
-            Clients.disconnect(session, Clients.Client::isOrdinary); // the applier could not stop
-        }
+    public void endDelay(Session session) throws IOException {
         var _ = restartApplier(session, "MASTER_DELAY = 0,");
         if (status(session).isDelayed()) {
             // This discards the relay log, in which nothing was left to apply.
@@ -360,6 +357,11 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                 "SHOW GLOBAL VARIABLES WHERE Value <> '' AND Variable_name"
                         + " RLIKE '^replicate_(wild_)?(do|ignore|rewrite)_(db|table)$'";
         return !session.row(filters).columns().isEmpty();
+    }
+
+    @Override
+    public boolean hasUnreadableLog(Session session) throws IOException {
+        return session.holds("@@global.encrypt_binlog");
     }
 
     @Override

@@ -27,6 +27,8 @@ final class Replica {
             "a client has written on this replica (errant transactions)";
     private static final String FILTERED =
             "a replication filter leaves out writes; remove it, and then run aplomb db clone";
+    static final String ENCRYPTED =
+            "encrypt_binlog hides writes from a failover and a restore; turn it off, restart the server, and encrypt the disk instead";
 
     /**
      * The time without progress after which readers lose their sessions, because they may hold
@@ -61,7 +63,7 @@ final class Replica {
         ReplicaStatus status = dialect.status(session);
         Position received = dated(session, dialect.received(session));
         boolean errant = hasErrantTransactions(session);
-        String obstacle = errant ? ERRANT : obstacle(status, admission);
+        String obstacle = errant ? ERRANT : obstacle(session, status, admission);
         String behind = backlogProblem(session, status, received);
         if (obstacle.isEmpty()) {
             obstacle = behind;
@@ -87,7 +89,8 @@ final class Replica {
     }
 
     /** Returns what would prevent or hold up a promotion, or an empty text. */
-    private String obstacle(ReplicaStatus status, Admission admission) {
+    private String obstacle(Session session, ReplicaStatus status, Admission admission)
+            throws IOException {
         if (instance.data().has(Marker.SUSPECT)) {
             ReplicaSet set = instance.environment().set();
             return set.phase() instanceof Phase.Serving
@@ -101,6 +104,9 @@ final class Replica {
         }
         if (status.isFiltered()) {
             return FILTERED;
+        }
+        if (hasUnreadableRelayLog(session)) {
+            return ENCRYPTED;
         }
         if (status.isDelayed()) {
             return dialect.spell("SOURCE_DELAY")
@@ -180,6 +186,11 @@ final class Replica {
         return !instance.data().has(Marker.PRIMARY) && dialect.hasErrantTransactions(session);
     }
 
+    /** A former primary has no relay log, and can be started again. */
+    private boolean hasUnreadableRelayLog(Session session) throws IOException {
+        return !instance.data().has(Marker.PRIMARY) && dialect.hasUnreadableLog(session);
+    }
+
     /** See {@link DatabaseServer#freeze}. */
     Position freeze() throws IOException, InterruptedException {
         instance.requireMember();
@@ -192,6 +203,9 @@ final class Replica {
         }
         if (dialect.hasFilter(session)) {
             throw new IOException(FILTERED);
+        }
+        if (hasUnreadableRelayLog(session)) {
+            throw new IOException(ENCRYPTED);
         }
         endDelay(session);
         ReplicaStatus status = dialect.status(session);
@@ -252,6 +266,8 @@ final class Replica {
     /** A delay of a server that may be promoted now would last as an outage. */
     private void endDelay(Session session) throws IOException, InterruptedException {
         if (instance.environment().isPromotable() && dialect.status(session).isDelayed()) {
+            // The applier cannot stop while it waits for a reader's lock.
+            Clients.disconnect(session, Clients.Client::isOrdinary);
             dialect.endDelay(session);
         }
     }

@@ -21,6 +21,18 @@ record DelayScenario(EngineScenarios set, TestNode replica) {
         set.follow(replica, true);
     }
 
+    void behindATableLock() throws Exception {
+        delay(1);
+        try (Session reader = replica.administrator();
+                Session observer = replica.administrator()) {
+            reader.execute("LOCK TABLES app.t READ");
+            set.write();
+            Polling.await("a blocked applier", () -> Clients.blockApplier(observer), () -> "");
+            assertElectable();
+        }
+        set.follow(replica, true);
+    }
+
     void withNothingToApply() throws Exception {
         delay(1);
         set.write();

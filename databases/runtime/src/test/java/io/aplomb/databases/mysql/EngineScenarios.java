@@ -147,8 +147,7 @@ abstract class EngineScenarios {
     }
 
     private String restartWithMaxConnections(TestNode node, String value) throws Exception {
-        set.updateAndGet(
-                it -> it.with(it.settings().withParameters(Map.of("max_connections", value))));
+        setParameters(Map.of("max_connections", value));
         assertThat(node.server().needsRestart()).isTrue();
         node.server().stop();
         follow(node, true);
@@ -156,6 +155,10 @@ abstract class EngineScenarios {
         try (Session session = node.administrator()) {
             return session.text("@@max_connections");
         }
+    }
+
+    void setParameters(Map<String, String> values) {
+        set.updateAndGet(it -> it.with(it.settings().withParameters(values)));
     }
 
     @AfterAll
@@ -349,17 +352,11 @@ abstract class EngineScenarios {
 
     @Test
     void neitherADumpNorADelayOnAReplicaHoldsUpItsElection() throws Exception {
-        new DelayScenario(this, nodes.get(1)).underADump();
-    }
-
-    @Test
-    void aShortDelayEndsInAnElection() throws Exception {
-        new DelayScenario(this, nodes.get(1)).withNothingToApply();
-    }
-
-    @Test
-    void aDelayEndsInAnElectionAfterACrash() throws Exception {
-        new DelayScenario(this, nodes.get(1)).afterACrash();
+        DelayScenario scenario = new DelayScenario(this, nodes.get(1));
+        scenario.underADump();
+        scenario.behindATableLock();
+        scenario.withNothingToApply();
+        scenario.afterACrash();
     }
 
     boolean hasAcknowledgedRows(TestNode node) throws Exception {

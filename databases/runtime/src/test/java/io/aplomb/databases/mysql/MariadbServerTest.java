@@ -22,6 +22,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -473,6 +475,37 @@ final class MariadbServerTest extends EngineScenarios {
             assertThat(obstacle(replica)).isEmpty();
         }
         follow(replica, true);
+    }
+
+    /** The election would take the unreadable relay log for an empty one. */
+    @Test
+    void aReplicaWithAnEncryptedLogIsNotElected(@TempDir Path directory) throws Exception {
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path keys = Files.writeString(directory.resolve("keys"), "1;" + "ab".repeat(32) + "\n");
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-r--r--"));
+        TestNode replica = replicas().getLast();
+        setParameters(
+                Map.of(
+                        "plugin_load_add", "file_key_management",
+                        "loose_file_key_management_filename", keys.toString(),
+                        "encrypt_binlog", "ON"));
+        replica.server().stop();
+        follow(replica, true);
+        try {
+            try (Session session = replica.administrator()) {
+                session.execute("STOP SLAVE SQL_THREAD");
+            }
+            write();
+            awaitReceived(replica);
+
+            assertThatThrownBy(replica.server()::freeze).hasMessageContaining("encrypt_binlog");
+            assertThat(obstacle(replica)).contains("encrypt_binlog");
+            assertThat(replica.server().inspect().errors()).contains(Replica.ENCRYPTED);
+        } finally {
+            setParameters(Map.of());
+            replica.server().stop();
+            follow(replica, true, Member.Request.CLONE);
+        }
     }
 
     private static String obstacle(TestNode node) {
