@@ -80,7 +80,7 @@ final class Moves {
         awaitHandOver(call, site, attempt);
     }
 
-    /** Reports what the databases will lose. An earlier version lacks the request. */
+    /** Reports what the databases will lose. */
     private static void warn(SiteCall call, Pairing site) {
         try {
             Sites.Warnings found =
@@ -457,7 +457,7 @@ final class Moves {
     /**
      * An administrator enters the writes after the announced time again, so it must not be late.
      */
-    private static SiteCopy withGreatestLag(SiteCopy copy) {
+    static SiteCopy withGreatestLag(SiteCopy copy) {
         return copy.kind().equals(Item.Kind.DATABASE.label()) && copy.lagMs() >= 0
                 ? new SiteCopy(
                         copy.kind(), copy.name(), copy.lagMs() + LAG_ERROR_MS, copy.problem())
