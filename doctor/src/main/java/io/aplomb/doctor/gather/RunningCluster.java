@@ -124,9 +124,8 @@ public final class RunningCluster {
                 new GsonBuilder()
                         .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
                         .create();
-        // A daemon of an earlier version does not report heartbeats.
         JsonElement peers = JsonParser.parseString(json).getAsJsonObject().get("heartbeats");
-        return peers == null ? List.of() : List.of(gson.fromJson(peers, HeartbeatStatus[].class));
+        return List.of(gson.fromJson(peers, HeartbeatStatus[].class));
     }
 
     private static Optional<String> run(

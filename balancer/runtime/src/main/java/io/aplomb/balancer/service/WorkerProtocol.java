@@ -10,7 +10,6 @@ import io.aplomb.balancer.transport.LoopProgress;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The operations that a data plane process offers its supervisor, in addition to those of a control
@@ -102,8 +101,7 @@ final class WorkerProtocol {
 
     record LateLoops(List<LoopProgress> loops) {
         LateLoops {
-            // An older version sends no list, and answers only when no loop is late.
-            loops = List.copyOf(Objects.requireNonNullElse(loops, List.of()));
+            loops = List.copyOf(loops);
         }
     }
 

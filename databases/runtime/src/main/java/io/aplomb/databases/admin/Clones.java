@@ -5,7 +5,6 @@ import io.aplomb.databases.failover.Change;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.node.SetStore;
-import io.aplomb.host.rpc.CallFailedException;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -62,14 +61,9 @@ public final class Clones {
         try {
             admin.peers().checkClone(node, set.name());
         } catch (IOException failed) {
-            if (CallFailedException.Code.of(failed) != CallFailedException.Code.UNSUPPORTED) {
-                throw CommandFailure.because(
-                        "%s cannot be cloned: %s".formatted(node, failed.getMessage()),
-                        "  nothing was changed");
-            }
-            admin.progress(
-                    "Warning: %s runs an earlier version, and cannot check the clone first"
-                            .formatted(node));
+            throw CommandFailure.because(
+                    "%s cannot be cloned: %s".formatted(node, failed.getMessage()),
+                    "  nothing was changed");
         }
     }
 }

@@ -17,7 +17,7 @@ record ServerCredentials(LocalDatabaseAdmin admin, SetStore store) {
         ReplicaSet set = requireAllMembers();
         admin.primary(set);
         for (Member each : set.members()) {
-            // This fails on a node of an earlier version, which would keep the former password.
+            // This fails on a node that does not answer, which would keep the former password.
             boolean _ = admin.peers().hasLogin(each.node(), set.name(), store.loginVersion());
         }
         admin.setSecret(set.settings().loginSecret(), SetCreation.newPassword());

@@ -1,7 +1,6 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +29,10 @@ public record ClusterOverview(
     public ClusterOverview {
         nodes = List.copyOf(nodes);
         resources = List.copyOf(resources);
-        // A machine with an earlier version sends no databases, volumes, mirrors or backups.
-        databases = List.copyOf(Objects.requireNonNullElse(databases, List.of()));
-        volumes = List.copyOf(Objects.requireNonNullElse(volumes, List.of()));
-        mirrors = List.copyOf(Objects.requireNonNullElse(mirrors, List.of()));
-        backups = List.copyOf(Objects.requireNonNullElse(backups, List.of()));
+        databases = List.copyOf(databases);
+        volumes = List.copyOf(volumes);
+        mirrors = List.copyOf(mirrors);
+        backups = List.copyOf(backups);
     }
 
     /** Creates the status of a cluster without databases, volumes, mirrors and backups. */

@@ -1,7 +1,6 @@
 package io.aplomb.api.platform;
 
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Immutable status of a machine and of the Aplomb processes on it.
@@ -34,8 +33,7 @@ public record MachineStatus(
         virtualIps = List.copyOf(virtualIps);
         monitors = List.copyOf(monitors);
         dead = List.copyOf(dead);
-        // An older version does not send it.
-        problems = List.copyOf(Objects.requireNonNullElse(problems, List.of()));
+        problems = List.copyOf(problems);
     }
 
     /** Returns a copy with other problems. */

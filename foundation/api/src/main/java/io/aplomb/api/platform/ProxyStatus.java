@@ -36,8 +36,8 @@ public record ProxyStatus(
         configuration = List.copyOf(configuration);
         frontends = List.copyOf(frontends);
         backends = List.copyOf(backends);
-        // An older version does not send these.
-        caches = List.copyOf(Objects.requireNonNullElse(caches, List.of()));
+        caches = List.copyOf(caches);
+        // 1.0.0-rc2 does not send it.
         certificates = List.copyOf(Objects.requireNonNullElse(certificates, List.of()));
     }
 
@@ -160,11 +160,6 @@ public record ProxyStatus(
             Traffic traffic,
             String ejection,
             @Nullable Outcomes outcomes) {
-        public ServerStatus {
-            // An older version does not send it.
-            ejection = Objects.requireNonNullElse(ejection, "");
-        }
-
         /** Returns whether the server is out of rotation because it fails real requests. */
         public boolean isEjected() {
             return !ejection.isEmpty();

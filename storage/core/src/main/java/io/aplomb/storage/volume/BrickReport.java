@@ -39,9 +39,8 @@ public record BrickReport(
     public BrickReport {
         splitFiles = splitFiles.stream().sorted().limit(MAX_FILES).toList();
         stalledFiles = stalledFiles.stream().sorted().limit(MAX_FILES).toList();
-        // The JSON of an earlier release lacks these fields.
-        protections = protections == null ? Set.of() : Set.copyOf(protections);
-        diskFault = diskFault == null ? DiskFault.UNKNOWN : diskFault;
+        protections = Set.copyOf(protections);
+        // The JSON of 1.0.0-rc2 lacks this field.
         staleBricks = staleBricks == null ? Set.of() : Set.copyOf(staleBricks);
     }
 

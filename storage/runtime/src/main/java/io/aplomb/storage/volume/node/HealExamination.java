@@ -85,7 +85,6 @@ record HealExamination(Volume volume, Brick brick, ServerClient peers) {
                                         other.name() + path,
                                         Math.abs(count - counts.getOrDefault(path, 0L))));
             } catch (IOException failed) {
-                // A server of an earlier release does not know the request.
                 LOG.debug("cannot count the names of {}: {}", other.name(), failed.getMessage());
             }
         }
