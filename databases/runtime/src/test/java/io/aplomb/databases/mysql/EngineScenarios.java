@@ -127,10 +127,12 @@ abstract class EngineScenarios {
         List<String> expected = rows(primary());
         assertThat(expected).containsAll(acknowledged);
         for (TestNode each : replicas()) {
+            // Until a replica has caught up, it can have another password for the application.
             Polling.await(
                     "the rows on " + each.node(),
-                    () -> rows(each).equals(expected),
+                    () -> rows(each.administrator()).equals(expected),
                     () -> each.server().observe().toString());
+            assertThat(rows(each)).isEqualTo(expected);
         }
     }
 
@@ -779,8 +781,12 @@ abstract class EngineScenarios {
     }
 
     private static List<String> rows(TestNode node) throws IOException {
-        try (Session client = node.client()) {
-            return client.column("SELECT id FROM app.t ORDER BY id");
+        return rows(node.client());
+    }
+
+    private static List<String> rows(Session session) throws IOException {
+        try (session) {
+            return session.column("SELECT id FROM app.t ORDER BY id");
         }
     }
 
