@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -46,8 +47,17 @@ public record DaemonContext(
          * does not wait for a machine that is slow, or that did not answer the previous request.
          */
         default PlatformSnapshot takeConfirmed() throws IOException, InterruptedException {
+            return takeConfirmed(_ -> false);
+        }
+
+        /**
+         * Like {@link #takeConfirmed()}, but also replaces a doubtful snapshot with one that was
+         * observed after this call began.
+         */
+        default PlatformSnapshot takeConfirmed(Predicate<PlatformSnapshot> doubtful)
+                throws IOException, InterruptedException {
             PlatformSnapshot first = take();
-            if (!first.hasSilentNode()) {
+            if (!first.hasSilentNode() && !doubtful.test(first)) {
                 return first;
             }
             Thread.sleep(Duration.ofSeconds(1));

@@ -2,6 +2,7 @@ package io.aplomb.daemon.status;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.verdict.PlatformVerdict;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.service.DaemonStatus;
@@ -110,10 +111,16 @@ public final class StatusCommand {
         }
     }
 
+    /** Confirms an outage, because a cached snapshot can show one that has ended. */
+    static PlatformSnapshot snapshot(DaemonContext.Snapshots snapshots)
+            throws IOException, InterruptedException {
+        return snapshots.takeConfirmed(
+                first -> PlatformVerdict.of(first).state() == PlatformVerdict.ServiceState.DOWN);
+    }
+
     private static SystemStatus collect(AplombPlatform platform, boolean allDaemons)
             throws IOException, InterruptedException {
-        DaemonContext.Snapshots snapshots = platform::snapshot;
-        PlatformSnapshot snapshot = snapshots.takeConfirmed();
+        PlatformSnapshot snapshot = snapshot(platform::snapshot);
         List<Callable<SystemStatus.Daemon>> calls = new ArrayList<>();
         for (MachineStatus machine : snapshot.machines()) {
             if (machine.reachable() && (allDaemons || snapshot.cluster() == null)) {

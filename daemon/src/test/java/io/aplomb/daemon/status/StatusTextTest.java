@@ -19,7 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatusTextTest {
-    private static MachineStatus machine(String name) {
+    /** Returns a machine whose only backend has no server. */
+    static MachineStatus machine(String name) {
         var traffic = new ProxyStatus.Traffic(3, 0, 0, 40, 0, 0, 0, 0, 0, 0);
         var server =
                 new ProxyStatus.ServerStatus(
