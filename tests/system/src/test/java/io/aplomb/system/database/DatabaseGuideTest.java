@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Runs the lab session of docs/guides/databases.md. */
 @RunsClusters
@@ -23,6 +26,18 @@ class DatabaseGuideTest {
     private static final long LIMIT_S = 420;
 
     @TempDir private Path directory;
+
+    @TempDir(factory = BelowVar.class)
+    private Path labs;
+
+    /** A directory below /var, which each machine of a lab replaces with its own version. */
+    static final class BelowVar implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/var/tmp"), "aplomb-labs");
+        }
+    }
 
     private static List<String> examples(String page) throws IOException {
         return DocumentedFile.examples(page, "\\w+");
@@ -75,7 +90,7 @@ class DatabaseGuideTest {
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(printed.toFile()));
         builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
-        builder.environment().put("APLOMB_LABS", directory.resolve("labs").toString());
+        builder.environment().put("APLOMB_LABS", labs.toString());
         Process process = builder.start();
         try {
             return process.waitFor(LIMIT_S, TimeUnit.SECONDS) ? process.exitValue() : -1;
