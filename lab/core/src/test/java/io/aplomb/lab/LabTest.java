@@ -82,6 +82,22 @@ final class LabTest {
     }
 
     @Test
+    void machineWithPodman_findsAplombBelowVarTmp() throws Exception {
+        Path aplomb = Files.createTempFile(Path.of("/var/tmp"), "aplomb", "");
+        try (Lab lab = up(TWO)) {
+            LabMachine a = lab.machine("a");
+            a.runChecked("ln", "-sf", "/bin/true", "/usr/bin/podman");
+            a.runChecked("ln", "-sf", aplomb.toString(), "/usr/local/bin/aplomb");
+            a.shutDown();
+            a.boot();
+
+            assertThat(a.run("test", "-f", "/usr/local/bin/aplomb").exitCode()).isZero();
+        } finally {
+            Files.delete(aplomb);
+        }
+    }
+
+    @Test
     void ownDisk_losesOnlyUnsyncedWrites_andCanBeFullOrSlow() throws Exception {
         List.of("mkfs.ext4", "losetup", "fsfreeze").forEach(RequiredTool::path);
         try (Lab lab = up(TWO, true)) {
