@@ -264,10 +264,20 @@ class MysqlSoak {
     @Test
     void almostFullDisk_causesASwitchover() throws Exception {
         LabMachine old = lab.primary();
-        String fill = "fallocate -l $(($(df --output=avail $0 | tail -1) - 20000))K $0/filler";
-        old.runChecked("sh", "-ec", fill, MysqlLab.DISK);
+        // The primary first frees space by removing old binary logs, so the disk is filled again.
+        String fill =
+                """
+                kib=$(($(df --output=avail $0 | tail -1) - 20000))
+                [ $kib -le 0 ] || { touch $0/filler; fallocate -o $(stat -c %s $0/filler) -l ${kib}K $0/filler; }
+                """;
         try {
-            lab.await("another node serves", now -> !now.primary().equals(old.name()));
+            lab.cluster()
+                    .await(
+                            "another node serves",
+                            () -> {
+                                old.runChecked("sh", "-ec", fill, MysqlLab.DISK);
+                                return !lab.status().primary().equals(old.name());
+                            });
             assertThat(lab.db("history main")).contains("almost full");
         } finally {
             old.runChecked("rm", MysqlLab.DISK + "/filler");
