@@ -1,7 +1,6 @@
 package io.aplomb.platform.remote;
 
 import io.aplomb.host.process.SystemPrograms;
-import io.aplomb.platform.apply.Applier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,20 +34,10 @@ public record Installation(RemoteMachine machine) {
 
     private static final String START = "systemctl daemon-reload; systemctl enable --now aplomb";
 
-    /** A new machine may be installing its updates, and then holds the lock of dpkg. */
-    private static final String APT =
-            ("export DEBIAN_FRONTEND=noninteractive; if [ -e %1$s ]; then dpkg --configure -a || true; fi;"
-                            + " mkdir -p %1$s; for each; do touch %1$s/$each; done; sync -f %1$s;"
-                            + " apt-get -q update; apt-get -q -y -o DPkg::Lock::Timeout=600"
-                            + " --fix-broken --no-remove --no-install-recommends install \"$@\"; rm -r %1$s")
-                    .formatted(RemoteMachine.INSTALLING);
-
     /** Returns what it does, or nothing if the machine has everything. */
     public List<String> steps() {
         List<String> steps = new ArrayList<>();
-        if (needsPackages()) {
-            steps.add(packageStep());
-        }
+        new DebianPackages(machine).step().ifPresent(steps::add);
         if (needsDaemon()) {
             steps.add(daemonStep());
         }
@@ -76,15 +65,7 @@ public record Installation(RemoteMachine machine) {
      *     NODE:DIRECTORY}
      */
     public List<String> run(Consumer<String> progress) throws IOException, InterruptedException {
-        List<String> created = new ArrayList<>();
-        if (needsPackages()) {
-            progress.accept("[install] " + packageStep());
-            String output = shell(APT, machine.missingPackages(), Ssh.Input.NONE);
-            output.lines()
-                    .filter(line -> line.contains(" newly installed"))
-                    .forEach(line -> progress.accept(Applier.INDENT + line));
-            created.addAll(newDataDirectories());
-        }
+        List<String> created = new DebianPackages(machine).install(progress);
         if (needsDaemon()) {
             progress.accept("[install] " + daemonStep());
             if (!machine.has(RemoteMachine.APLOMB)) {
@@ -96,41 +77,15 @@ public record Installation(RemoteMachine machine) {
         return created;
     }
 
-    /** Without apt, the plan names what is missing. */
-    private boolean needsPackages() {
-        return machine.has(RemoteMachine.APT)
-                && (!machine.missingPackages().isEmpty() || machine.has(RemoteMachine.INSTALLING));
-    }
-
     /** An administrator may have stopped the daemon of a member on purpose. */
     private boolean needsDaemon() {
         return !machine.hasDaemon() && !machine.isMember();
-    }
-
-    private String packageStep() {
-        List<String> names = machine.missingPackages();
-        return names.isEmpty()
-                ? "finish the installation of packages on " + machine.name()
-                : "install %s on %s".formatted(String.join(", ", names), machine.name());
     }
 
     private String daemonStep() {
         return machine.has(RemoteMachine.APLOMB)
                 ? "start Aplomb on " + machine.name()
                 : "install Aplomb in /usr/local on %s, and start it".formatted(machine.name());
-    }
-
-    private List<String> newDataDirectories() throws IOException, InterruptedException {
-        List<String> patterns =
-                RemoteMachine.DATA_DIRECTORIES.stream().filter(each -> !machine.has(each)).toList();
-        return shell(
-                        "for each in $*; do [ ! -d \"$each\" ] || echo \"$each\"; done",
-                        patterns,
-                        Ssh.Input.NONE)
-                .lines()
-                .filter(line -> line.startsWith("/"))
-                .map(directory -> machine.name() + ":" + directory)
-                .toList();
     }
 
     /**
