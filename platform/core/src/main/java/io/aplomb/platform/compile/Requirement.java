@@ -18,8 +18,9 @@ import java.util.Set;
 /**
  * Something that a machine must have before the platform can run on it.
  *
- * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT[:NUMBER]}, or an
- *     absolute path in which {@code *} stands for a part of one directory's name
+ * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT[:NUMBER]}, {@code
+ *     package:NAME}, or an absolute path in which {@code *} stands for a part of one directory's
+ *     name
  * @param what its description, with Debian's name for a package
  * @param debianPackage the package that provides it, if that is known
  */
@@ -27,6 +28,18 @@ public record Requirement(
         String machine, List<String> anyOf, String what, Optional<String> debianPackage) {
     /** The prefix of a sign that is an account. */
     public static final String USER = "user:";
+
+    /** The prefix of a sign that is an installed Debian package, or a name that one provides. */
+    public static final String PACKAGE = "package:";
+
+    /**
+     * The shell command that succeeds if the machine has the sign of a package in {@code $sign}. A
+     * system without dpkg has other names for its packages, and is not asked for them.
+     */
+    public static final String PACKAGE_TEST =
+            "! command -v dpkg-query >/dev/null"
+                    + " || dpkg-query -W -f '${db:Status-Status} ${Package}, ${Provides},\\n'"
+                    + " | grep -E '^(installed|triggers)' | grep -qF -e \" ${sign#*:},\" -e \" ${sign#*:} (\"";
 
     /** The programs that Debian has in a package of the same name. */
     private static final Set<String> INTERPRETERS = Set.of("python3", "ruby", "perl");
@@ -44,6 +57,7 @@ public record Requirement(
         for (Application each : platform.applications()) {
             all.account(each.on(), each.account());
             all.program(each.on(), each.program());
+            each.deployment().packages().forEach(it -> all.install(each.on(), it, PACKAGE + it));
             if (each.program() instanceof Program.Php) {
                 platform.database().ifPresent(it -> all.phpDriver(each.on(), it.engine()));
             }

@@ -50,6 +50,7 @@ record DeploymentReader(YamlReader yaml, Value application) {
                                         new Deployment.StaticFiles(
                                                 application.pairs("static"), staticPort)),
                 application.texts("extensions"),
+                application.texts("packages"),
                 application
                         .get("limits")
                         .map(it -> new Deployment.Limits(it.text("memory"), it.text("cpu")))

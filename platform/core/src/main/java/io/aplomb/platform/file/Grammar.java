@@ -375,6 +375,13 @@ final class Grammar {
                             "extensions",
                             new Many(WORD),
                             "PostgreSQL extensions for its database."),
+                    optional(
+                            "packages",
+                            new Many(
+                                    new Text(
+                                            "[a-z0-9][a-z0-9+.-]{0,98}[a-z0-9+]",
+                                            "the name of a Debian package, such as php-gd")),
+                            "Further Debian packages that its machines need."),
                     optional("service", WORD, "Runs a systemd unit or an init script."),
                     optional(
                             "agent",

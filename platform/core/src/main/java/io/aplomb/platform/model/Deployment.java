@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  * @param release the shell command that runs on one machine before a rollout
  * @param mask the shell command that removes personal data from a copy for a staging platform
  * @param extensions the PostgreSQL extensions of its database
+ * @param packages the further Debian packages of its machines
  */
 public record Deployment(
         Optional<Dependencies> dependencies,
@@ -23,6 +24,7 @@ public record Deployment(
         List<Job> jobs,
         Optional<StaticFiles> staticFiles,
         List<String> extensions,
+        List<String> packages,
         Limits limits) {
     /** Returns a copy without limits. */
     Deployment unlimited() {
@@ -35,6 +37,7 @@ public record Deployment(
                 jobs,
                 staticFiles,
                 extensions,
+                packages,
                 Limits.NONE);
     }
 
@@ -64,6 +67,7 @@ public record Deployment(
                 earlier.jobs,
                 served,
                 extensions,
+                earlier.packages,
                 earlier.limits);
     }
 

@@ -35,7 +35,7 @@ final class LocalSystem {
     private LocalSystem() {}
 
     /** Returns those {@linkplain Requirement#anyOf signs} that this machine has. */
-    static List<String> present(List<String> signs) throws IOException {
+    static List<String> present(List<String> signs) throws IOException, InterruptedException {
         List<String> found = new ArrayList<>();
         for (String each : signs) {
             if (has(each)) {
@@ -45,14 +45,17 @@ final class LocalSystem {
         return found;
     }
 
-    private static boolean has(String sign) throws IOException {
+    private static boolean has(String sign) throws IOException, InterruptedException {
         if (sign.startsWith(Requirement.USER)) {
             String[] account = sign.substring(Requirement.USER.length()).split(":", 2);
             return account.length == 1
                     ? UserDatabase.user(account[0]).isPresent()
                     : Accounts.exists(account[0], Integer.parseInt(account[1]));
         }
-
+        if (sign.startsWith(Requirement.PACKAGE)) {
+            String script = "sign=$1; if %s; then echo yes; fi".formatted(Requirement.PACKAGE_TEST);
+            return !SystemPrograms.run("/bin/sh", "-c", script, "sh", sign).isEmpty();
+        }
         if (!sign.startsWith("/")) {
             return ProcessRunner.find(sign, SystemPrograms.SEARCH_PATH).isPresent();
         }

@@ -40,7 +40,9 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
 
     private static final String SCRIPT =
             "echo; echo \"name $(uname -n)\"; echo \"architecture $(uname -m)\"; for sign; do"
-                    + " if case $sign in /*) ls -d $sign;; *) command -v \"$sign\";; esac >/dev/null 2>&1;"
+                    + " if case $sign in /*) ls -d $sign;; package:*) "
+                    + Requirement.PACKAGE_TEST
+                    + ";; *) command -v \"$sign\";; esac >/dev/null 2>&1;"
                     + " then echo \"has $sign\"; fi; done;"
                     + " grep -s ID= /etc/os-release || true";
 

@@ -1,0 +1,28 @@
+package io.aplomb.platform.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LocalSystemTest {
+    /** Each Debian system has a package that provides {@code awk}, and none of that name. */
+    @Test
+    void present_packages_areThoseThatAreInstalledOrProvided() throws Exception {
+        assumeTrue(Files.exists(Path.of("/etc/debian_version")), "this is not Debian");
+
+        assertThat(
+                        LocalSystem.present(
+                                List.of(
+                                        "package:dpkg",
+                                        "package:dpk",
+                                        "package:pkg",
+                                        "package:d.kg",
+                                        "package:installed",
+                                        "package:awk")))
+                .containsExactly("package:dpkg", "package:awk");
+    }
+}
