@@ -27,7 +27,7 @@ proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX
 proxy_options='-XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0 -XX:TrimNativeHeapInterval=2000
   -Djdk.pollerMode=1 -XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=0'
 
-# The daemon is small rather than fast (tests/bench/footprint/README.md). It does without the optimizing compiler and without
+# The daemon is small rather than fast (docs/reference/performance.md). It does without the optimizing compiler and without
 # a generated class for each kind of system call, and returns freed memory. It maps its cache at a fixed address, which leaves
 # most of its pages unchanged. The store's buffers come in chunks of 128 kB rather than 4 MB. It compiles early, because
 # work that runs once a second would otherwise be interpreted for a long time, at twice the cost.

@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 /**
  * The options that make a volume heal faster. None of them caches data or delays a write.
- * tests/bench/size/README.md has the measurements, and the options that were rejected.
+ * docs/internals/storage.md has the reasons, and the options that were rejected.
  */
 public final class Tuning {
     private static final Map<String, String> OPTIONS =
