@@ -6,7 +6,7 @@ import io.aplomb.api.platform.SiteStatus.SiteCopy;
 import org.junit.jupiter.api.Test;
 
 class MovesTest {
-    /** A field trial has lost writes from 1.5 s before the time that the measured lag gave. */
+    /** A failover can lose writes from 1.5 s before the time that the measured lag gives. */
     @Test
     void announcedLag_ofADatabase_allowsForTheErrorOfItsMeasurement() {
         SiteCopy measured = new SiteCopy("database", "main", 200, "");
