@@ -577,8 +577,8 @@ final class Grammar {
                     required(
                             "to",
                             new Text(
-                                    "/\\S+|sftp:\\w[\\w.-]*@[\\w.:\\[\\]-]+:/\\S+|s3:https?://[\\w.:\\[\\]-]+/[\\w./-]+|rest:https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?",
-                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY, s3:https://HOST/BUCKET or rest:https://HOST"),
+                                    "/\\S+|sftp:\\w[\\w.-]*@[\\w.:\\[\\]-]+:/\\S+|s3:https?://[\\w.:\\[\\]-]+/[\\w./-]+(\\?(region=[\\w-]+(&bucket-lookup=(dns|path))?|bucket-lookup=(dns|path)(&region=[\\w-]+)?))?|rest:https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?",
+                                    "/DIRECTORY, sftp:USER@HOST:/DIRECTORY, s3:https://HOST/BUCKET[?region=REGION&bucket-lookup=dns] or rest:https://HOST"),
                             "The destination."),
                     optional(
                             "credentials",

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,7 @@ final class BackupDecisionsTest {
     void retention_withTheDefaults_keepsTheNewestAndTheLastOfDaysAndWeeks() {
         Job job = job(Map.of());
         for (int i = 0; i < 4 * 35; i++) {
-            job = backedUp(job, i / 4 + "." + i % 4, START + i * 6 * HOUR, "");
+            job = backedUp(job, i / 4 + "." + i % 4, START + i * 6L * HOUR, "");
         }
         assertThat(String.join(" ", kept(job)))
                 .isEqualTo(
@@ -538,6 +539,14 @@ final class BackupDecisionsTest {
         }
         assertThat(List.of("main", "a:srv", "a:/", "a:/srv/..", ":/srv"))
                 .allMatch(text -> Source.parse(text).isEmpty());
+        assertThat(Location.parse("s3:https://host/b/p?bucket-lookup=dns&region=fr-par"))
+                .contains(
+                        new Location.S3(
+                                "https://host/b/p",
+                                Optional.of("fr-par"),
+                                Optional.of(Location.BucketLookup.DNS)));
+        assertThat(Location.parse("s3:https://host/b"))
+                .contains(new Location.S3("https://host/b", Optional.empty(), Optional.empty()));
         assertThat(Location.parse("sftp:me@[::1]:2222:/b"))
                 .contains(new Location.Sftp("me", "::1", 2222, "/b"));
         assertThat(new Location.Rest("https://host/b").withLogin("me:a b@:/\n"))
@@ -547,6 +556,9 @@ final class BackupDecisionsTest {
                                 "backups",
                                 "sftp:me@-oProxy:/b",
                                 "s3:https://key:secret@host/b",
+                                "s3:https://host/b?region=a&region=b",
+                                "s3:https://host/b?bucket-lookup=host",
+                                "s3:https://host/b?region=",
                                 "rest:https://user:secret@host/b",
                                 "rclone:x"))
                 .allMatch(text -> Location.parse(text).isEmpty());

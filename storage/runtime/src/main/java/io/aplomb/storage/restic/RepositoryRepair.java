@@ -235,8 +235,10 @@ public record RepositoryRepair(Restic restic) {
 
     /**
      * Returns whether the index has all the data of some snapshots. It reads no content of files.
+     *
+     * @throws IOException if the repository is unreachable
      */
-    public boolean isComplete(List<Snapshot> snapshots) throws InterruptedException {
+    public boolean isComplete(List<Snapshot> snapshots) throws IOException, InterruptedException {
         try {
             for (int from = 0; from < snapshots.size(); from += BATCH) {
                 List<String> command = restic.command("stats", "--no-lock", "--mode=raw-data");
@@ -245,6 +247,7 @@ public record RepositoryRepair(Restic restic) {
             }
             return true;
         } catch (IOException incomplete) {
+            restic.probe();
             LOG.info("a backup is incomplete: {}", incomplete.getMessage());
             return false;
         }

@@ -6,10 +6,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.aplomb.base.text.Amounts;
 import io.aplomb.host.backup.BackupEngine;
-import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
-import io.aplomb.storage.backup.Location;
 import io.aplomb.storage.backup.RepositoryLock;
 import io.aplomb.storage.backup.Snapshot;
 import java.io.BufferedReader;
@@ -38,7 +36,8 @@ import java.util.stream.Stream;
 
 /**
  * The commands of restic on one repository. The password and the credentials are passed in the
- * environment or in a private file. Only {@link #progress} is thread-safe.
+ * environment or in a private file. Only {@link #progress} and {@link #repeatedError} are
+ * thread-safe.
  *
  * <p>Reading takes no lock, so the lock of a lost cluster cannot prevent a restore, and a
  * repository may be read-only. The caller must keep its own removals from running meanwhile.
@@ -47,10 +46,12 @@ public final class Restic implements AutoCloseable {
     /** The limit of a command that transfers little data. */
     private static final Duration SHORT_LIMIT = Duration.ofMinutes(15);
 
+    /** The time in which a server must answer the first request; see {@link #contact}. */
+    private static final Duration CONTACT_LIMIT = Duration.ofSeconds(30);
+
     private static final int MAX_OUTPUT_BYTES = 256 << 20;
     private static final int TAIL_BYTES = 8192;
     private static final int SNAPSHOT_BATCH = 2000;
-    private static final String SSH_HOST = "repository";
 
     /** The name of the only file in a snapshot of a text. */
     private static final String TEXT_FILE = "content";
@@ -71,22 +72,18 @@ public final class Restic implements AutoCloseable {
     /** The minor version since which restic can extract sparse files, and omit its scan. */
     private static final int SPARSE_VERSION = 15;
 
-    /** The parts of errors that show that a command which writes could not load something. */
-    private static final Pattern DAMAGE =
-            Pattern.compile("(?<!Save\\()<(data|tree|index|snapshot)/|ciphertext|invalid data");
-
-    /** The parts of errors that show that an extraction has failed because of its target. */
-    private static final Pattern TARGET_PROBLEM =
-            Pattern.compile("no space left|quota exceeded|not permitted|not supported|read-only");
-
     private final String program;
-    private final Location location;
+    private final RepositoryAccess access;
     private final ScratchDirectory files;
     private final Map<String, String> environment = new HashMap<>(SystemPrograms.ENVIRONMENT);
     private final List<String> options = new ArrayList<>();
+    private Duration contactLimit = CONTACT_LIMIT;
 
-    /** The beginning of a command line that uses a repository which another account controls. */
-    private final List<String> guard = new ArrayList<>();
+    /** Whether the server has answered, so that the next command needs no {@link #contact}. */
+    private boolean contacted;
+
+    /** Whether the files with the errors are those of a command that is still running. */
+    private volatile boolean running;
 
     /**
      * A snapshot that has been written.
@@ -96,10 +93,13 @@ public final class Restic implements AutoCloseable {
      */
     public record Stored(String snapshot, long files, long bytes, long vanishedFiles) {}
 
-    private Restic(String program, Location location, ScratchDirectory files) {
+    private Restic(String program, RepositoryAccess access, ScratchDirectory files) {
         this.program = program;
-        this.location = location;
+        this.access = access;
         this.files = files;
+        environment.putAll(access.environment());
+        environment.put("RESTIC_PROGRESS_FPS", "0.5");
+        options.addAll(access.options());
     }
 
     /**
@@ -115,25 +115,15 @@ public final class Restic implements AutoCloseable {
 
     static Restic open(String program, Repository repository, Path run, Path cache)
             throws IOException, InterruptedException {
-        Location location =
-                Location.parse(repository.location())
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "invalid location: " + repository.location()));
-        Restic restic =
-                new Restic(
-                        program,
-                        location,
-                        ScratchDirectory.create(run, UUID.randomUUID().toString()));
+        ScratchDirectory files = ScratchDirectory.create(run, UUID.randomUUID().toString());
         try {
+            Restic restic =
+                    new Restic(program, new RepositoryAccess(repository, files.path()), files);
             restic.environment.put("RESTIC_PASSWORD", repository.password());
             restic.useCache(cache);
-            restic.environment.put("RESTIC_PROGRESS_FPS", "0.5");
-            restic.environment.put("RESTIC_REPOSITORY", restic.locate(repository));
             return restic;
         } catch (IOException | InterruptedException failed) {
-            restic.close();
+            files.close();
             throw failed;
         }
     }
@@ -150,68 +140,9 @@ public final class Restic implements AutoCloseable {
         options.addAll(List.of("--limit-upload=" + rateKib, "--limit-download=" + rateKib));
     }
 
-    private String locate(Repository repository) throws IOException, InterruptedException {
-        return switch (location) {
-            case Location.Mounted(String path) -> {
-                GuardedDirectory directory = GuardedDirectory.of(Path.of(path));
-                if (!directory.isExposedRepository()) {
-                    yield directory.path().toString();
-                }
-                Path mountPoint = Files.createDirectory(file("repository"));
-                guard.addAll(directory.mountedAt(mountPoint));
-                yield mountPoint.toString();
-            }
-            case Location.S3(String url) -> {
-                String[] keys = repository.credentials().strip().split(":", 2);
-                if (keys.length < 2) {
-                    throw new IOException(
-                            "the credentials for S3 have the form ACCESS_KEY:SECRET_KEY");
-                }
-                environment.put("AWS_ACCESS_KEY_ID", keys[0]);
-                environment.put("AWS_SECRET_ACCESS_KEY", keys[1]);
-                yield "s3:" + url;
-            }
-            case Location.Rest server ->
-                    "rest:"
-                            + server.withLogin(repository.credentials())
-                                    .orElseThrow(
-                                            () ->
-                                                    new IOException(
-                                                            "the credentials for REST have the form USER:PASSWORD"));
-            case Location.Sftp server -> {
-                String ssh = SystemPrograms.find("ssh", "openssh-client").toString();
-                options.add(
-                        "--option=sftp.command=%s -F %s %s -s sftp"
-                                .formatted(ssh, configureSsh(server, repository), SSH_HOST));
-                yield "sftp:%s:%s".formatted(SSH_HOST, server.path());
-            }
-        };
-    }
-
-    private Path configureSsh(Location.Sftp server, Repository repository) throws IOException {
-        AtomicFile.write(
-                file("key"),
-                (repository.credentials().strip() + "\n").getBytes(StandardCharsets.UTF_8),
-                AtomicFile.Mode.PRIVATE,
-                AtomicFile.Option.NO_SYNC);
-        Files.writeString(file("known_hosts"), repository.knownHosts());
-        return Files.writeString(
-                file("ssh_config"),
-                String.join(
-                        "\n",
-                        "HostName " + server.host(),
-                        "User " + server.user(),
-                        "Port " + server.port(),
-                        "IdentityFile " + file("key"),
-                        "IdentitiesOnly yes",
-                        "UserKnownHostsFile " + file("known_hosts"),
-                        "GlobalKnownHostsFile /dev/null",
-                        "StrictHostKeyChecking "
-                                + (repository.knownHosts().isEmpty() ? "accept-new" : "yes"),
-                        "BatchMode yes",
-                        "ConnectTimeout 20",
-                        "ServerAliveInterval 15",
-                        ""));
+    /** Replaces {@link #CONTACT_LIMIT}. */
+    void limitContact(Duration limit) {
+        contactLimit = limit;
     }
 
     Path file(String name) {
@@ -220,17 +151,73 @@ public final class Restic implements AutoCloseable {
 
     /** Creates the repository. */
     public void create() throws IOException, InterruptedException {
+        // The bucket need not exist yet, and restic does not repeat this command's first request.
+        contacted = true;
         query("", "init");
     }
 
     /** Returns the keys of the SSH server, including one that was just accepted; else nothing. */
     public String knownHosts() throws IOException {
-        return Files.exists(file("known_hosts")) ? Files.readString(file("known_hosts")) : "";
+        return access.knownHosts();
     }
 
     /** Requires the repository to exist and the password to open it. */
     public void probe() throws IOException, InterruptedException {
+        contacted = false;
         query("", "cat", "config", "--no-lock");
+    }
+
+    /**
+     * Fails if the server does not let restic find the repository in time. Since version 0.18,
+     * restic repeats its first request for 15 minutes, even if the address or the key is wrong.
+     *
+     * <p>This command has no password, so it ends after that request, without the half second that
+     * the key takes. Its status does not matter: an error that ends it ends the next command too.
+     */
+    private void contact() throws IOException, InterruptedException {
+        if (contacted || !access.usesHttp()) {
+            return;
+        }
+        ProcessRunner.Result result =
+                SystemPrograms.runner(command("cat", "config", "--no-lock"))
+                        .addEnvironment(access.environment())
+                        .capture(TAIL_BYTES)
+                        .run(contactLimit.toMillis(), TimeUnit.MILLISECONDS);
+        if (result.timedOut()) {
+            throw new IOException(
+                    "cannot open the repository within %d s: %s"
+                            .formatted(
+                                    contactLimit.toSeconds(),
+                                    ResticErrors.repeated(result.errors())
+                                            .orElse("its server does not answer")));
+        }
+        contacted = true;
+    }
+
+    /** Work with a repository. */
+    public interface Work<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Carries out a reading, and repeats it once if it seems to have met damage. restic fails in
+     * the same way after a fault of the network, and the search for damage downloads everything.
+     *
+     * @throws DamageException only if the reading has failed twice, and the repository has answered
+     *     after each failure
+     */
+    public <T> T confirmingDamage(Work<T> reading) throws IOException, InterruptedException {
+        try {
+            return reading.run();
+        } catch (DamageException _) {
+            probe();
+        }
+        try {
+            return reading.run();
+        } catch (DamageException confirmed) {
+            probe();
+            throw confirmed;
+        }
     }
 
     /**
@@ -394,6 +381,17 @@ public final class Restic implements AutoCloseable {
         }
     }
 
+    /** Returns the error for which a running transfer is repeating a request, if it is. */
+    public Optional<String> repeatedError() {
+        try {
+            return running
+                    ? ResticErrors.repeated(tail("errors.0") + tail("errors.1"))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
     private static String describe(JsonObject status, long estimatedBytes) {
         long totalBytes = status.has("total_bytes") ? status.get("total_bytes").getAsLong() : 0;
         return Amounts.progress(
@@ -473,34 +471,7 @@ public final class Restic implements AutoCloseable {
 
     /** Renames a file of the repository to {@code damaged-NAME}, where restic does not see it. */
     void setAside(String name) throws IOException, InterruptedException {
-        String aside = "damaged-" + name.substring(name.lastIndexOf('/') + 1);
-        switch (location) {
-            case Location.Mounted _ -> {
-                String root = environment.get("RESTIC_REPOSITORY") + "/";
-                SystemPrograms.run(guard, "mv", "-T", "--", root + name, root + aside);
-            }
-            case Location.Rest _ -> throw new IOException("the repository is append-only");
-            case Location.Sftp server -> {
-                String root = server.path().replaceAll("[^\\w/.-]", "\\\\$0") + "/";
-                Path batch =
-                        Files.writeString(
-                                file("batch"),
-                                "rename %s %s\n".formatted(root + name, root + aside));
-                SystemPrograms.run(
-                        SystemPrograms.find("sftp", "openssh-client").toString(),
-                        "-F",
-                        file("ssh_config").toString(),
-                        "-b",
-                        batch.toString(),
-                        SSH_HOST);
-            }
-            case Location.S3(String url) ->
-                    new S3Objects(
-                                    url,
-                                    environment.getOrDefault("AWS_ACCESS_KEY_ID", ""),
-                                    environment.getOrDefault("AWS_SECRET_ACCESS_KEY", ""))
-                            .rename(name, aside);
-        }
+        access.setAside(name);
     }
 
     /** Returns all snapshots. */
@@ -607,7 +578,7 @@ public final class Restic implements AutoCloseable {
 
     /** Returns a command line in which another program starts restic. */
     List<String> command(List<String> wrapper, String... arguments) {
-        List<String> command = new ArrayList<>(guard);
+        List<String> command = new ArrayList<>(access.guard());
         command.addAll(wrapper);
         command.add(program);
         command.addAll(options);
@@ -637,6 +608,7 @@ public final class Restic implements AutoCloseable {
 
     private String execute(List<String> command, String input)
             throws IOException, InterruptedException {
+        contact();
         ProcessRunner.Result result =
                 new ProcessRunner(command)
                         .environment(environment)
@@ -645,25 +617,15 @@ public final class Restic implements AutoCloseable {
                         .capture(MAX_OUTPUT_BYTES)
                         .run(SHORT_LIMIT.toSeconds(), TimeUnit.SECONDS);
         if (result.status() != 0) {
-            IOException failure = failure("restic", result.status(), result.errors());
+            IOException failure = ResticErrors.failure("restic", result.status(), result.errors());
             if (LockedException.isCauseOf(result.errors())) {
                 throw new LockedException(String.valueOf(failure.getMessage()));
             }
-            throw suggestsDamage(command, result.status(), result.errors())
+            throw ResticErrors.suggestsDamage(command, result.status(), result.errors())
                     ? new DamageException(String.valueOf(failure.getMessage()))
                     : failure;
         }
         return result.output();
-    }
-
-    /**
-     * Returns whether a failure of restic suggests a damaged repository. Damage has too many
-     * symptoms to list, so an extraction that fails is enough.
-     */
-    private static boolean suggestsDamage(List<String> command, int status, String errors) {
-        boolean extracts = command.contains("restore") || command.contains("dump");
-        return DAMAGE.matcher(errors).find()
-                || (extracts && status == 1 && !TARGET_PROBLEM.matcher(errors).find());
     }
 
     /** Runs a long command, whose output goes to the files {@code output} and {@code errors.1}. */
@@ -692,28 +654,24 @@ public final class Restic implements AutoCloseable {
                         files.path().toString(),
                         Integer.toString(bound.size() + first.size())));
         Stream.of(bound, first, bound, second).forEach(command::addAll);
-        ProcessRunner.Result result =
+        contact();
+        ProcessRunner runner =
                 new ProcessRunner(command)
                         .environment(environment)
                         .addEnvironment(variables)
                         .directory("/")
-                        .capture(TAIL_BYTES)
-                        .run(SystemPrograms.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
+                        .capture(TAIL_BYTES);
+        ProcessRunner.Result result;
+        running = true;
+        try {
+            result = runner.run(SystemPrograms.LONG_LIMIT.toSeconds(), TimeUnit.SECONDS);
+        } finally {
+            running = false;
+        }
         if (result.status() != 0) {
-            throw failure("restic", result.status(), result.errors());
+            throw ResticErrors.failure("restic", result.status(), result.errors());
         }
         return Stream.of(result.output().strip().split(" ")).map(Integer::valueOf).toList();
-    }
-
-    /**
-     * Returns an exception with a program's last errors, without logins and the stack traces of Go.
-     */
-    private static IOException failure(String name, int status, String errors) {
-        return SystemPrograms.failure(
-                name,
-                status,
-                errors.replaceAll("(?m)^(\\t.*|[\\w./]+\\.[\\w.()*]+)$", "")
-                        .replaceAll("://[^/\\s]*@", "://"));
     }
 
     private void requireSuccess(List<Integer> statuses, List<String> first, List<String> second)
@@ -727,12 +685,13 @@ public final class Restic implements AutoCloseable {
                 String name = isRestic ? "restic" : i == 0 ? "the dump" : "the extraction";
                 String errors = tail("errors." + i);
                 String problem =
-                        String.valueOf(failure(name, statuses.get(i), errors).getMessage());
+                        String.valueOf(
+                                ResticErrors.failure(name, statuses.get(i), errors).getMessage());
                 if (isRestic && LockedException.isCauseOf(errors)) {
                     throw new LockedException(problem);
                 }
                 problems.add(problem);
-                damage |= isRestic && suggestsDamage(command, statuses.get(i), errors);
+                damage |= isRestic && ResticErrors.suggestsDamage(command, statuses.get(i), errors);
             }
         }
         if (!problems.isEmpty()) {

@@ -3,6 +3,7 @@ package io.aplomb.storage.restic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.aplomb.base.hash.Digest;
+import io.aplomb.storage.backup.Location;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,9 +29,9 @@ import javax.crypto.spec.SecretKeySpec;
  * <p>Source: Amazon S3 API Reference, "CopyObject", "DeleteObject" and "Authenticating Requests
  * (AWS Signature Version 4)".
  *
- * @param url the scheme, host, bucket and prefix, with no character that needs escaping
+ * @param bucket its URL has no character that needs escaping
  */
-record S3Objects(String url, String accessKey, String secretKey) {
+record S3Objects(Location.S3 bucket, String accessKey, String secretKey) {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String DEFAULT_REGION = "us-east-1";
     private static final Pattern REGION = Pattern.compile("<Region>([\\w-]+)</Region>");
@@ -41,14 +42,22 @@ record S3Objects(String url, String accessKey, String secretKey) {
     void rename(String from, String to) throws IOException, InterruptedException {
         try (HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            send(client, "PUT", uri(to), Map.of("x-amz-copy-source", uri(from).getPath()));
+            send(client, "PUT", uri(to), Map.of("x-amz-copy-source", pathStyle(from).getPath()));
             send(client, "DELETE", uri(from), Map.of());
         }
     }
 
-    private URI uri(String name) {
+    /** Returns the address of an object. */
+    URI uri(String name) {
+        return bucket.lookup().equals(Optional.of(Location.BucketLookup.DNS))
+                ? URI.create(
+                        pathStyle(name).toString().replaceFirst("://([^/]+)/([^/]+)/", "://$2.$1/"))
+                : pathStyle(name);
+    }
+
+    private URI pathStyle(String name) {
         return URI.create(
-                        (url + "/" + name)
+                        (bucket.url() + "/" + name)
                                 .replaceFirst("^(http://[^/]+):80/|^(https://[^/]+):443/", "$1$2/"))
                 .normalize();
     }
@@ -61,7 +70,7 @@ record S3Objects(String url, String accessKey, String secretKey) {
             throws IOException, InterruptedException {
         HttpResponse<String> response =
                 client.send(
-                        signed(method, uri, headers, DEFAULT_REGION),
+                        signed(method, uri, headers, bucket.region().orElse(DEFAULT_REGION)),
                         HttpResponse.BodyHandlers.ofString());
         Optional<String> named =
                 REGION.matcher(response.body()).results().map(each -> each.group(1)).findFirst();
@@ -143,6 +152,6 @@ record S3Objects(String url, String accessKey, String secretKey) {
 
     @Override
     public String toString() {
-        return "S3Objects[" + url + "]";
+        return "S3Objects[" + bucket.url() + "]";
     }
 }

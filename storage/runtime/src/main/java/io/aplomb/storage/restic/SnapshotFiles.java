@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,12 @@ public record SnapshotFiles(Restic restic, Path work) {
 
     /** Up to this number of snapshots, a mount would save little time. */
     private static final int FEW_SNAPSHOTS = 3;
+
+    /**
+     * Since 25.04, Ubuntu's AppArmor profile of fusermount3 admits few mount points, even for root.
+     * Those below /tmp are among them, and those below /var/tmp are not.
+     */
+    private static final Path MOUNT_PARENT = Path.of("/tmp");
 
     /**
      * Mounts the repository on $1 with the command from $3 on, and copies the pairs of names in the
@@ -75,7 +82,22 @@ public record SnapshotFiles(Restic restic, Path work) {
 
     /** Returns whether all files were copied. If not, none of the targets exists. */
     boolean copyFromMount(List<Wanted> files) throws IOException, InterruptedException {
-        Path mount = Files.createDirectory(work.resolve("mount"));
+        try (ScratchDirectory mount =
+                ScratchDirectory.create(MOUNT_PARENT, "aplomb-mount-" + UUID.randomUUID())) {
+            copyFrom(mount.path(), files);
+            return true;
+        } catch (IOException failed) {
+            LOG.warn(
+                    "the snapshots are read one by one, because restic mount has failed: {}",
+                    failed.getMessage());
+            for (Wanted file : files) {
+                Files.deleteIfExists(file.target());
+            }
+            return false;
+        }
+    }
+
+    private void copyFrom(Path mount, List<Wanted> files) throws IOException, InterruptedException {
         Path pairs =
                 Files.writeString(
                         work.resolve("pairs"),
@@ -102,18 +124,7 @@ public record SnapshotFiles(Restic restic, Path work) {
                         "sh",
                         mount.toString(),
                         pairs.toString());
-        try {
-            restic.run(restic.command(wrapper, "mount", "--no-lock", "--path-template=ids/%I"));
-            return true;
-        } catch (IOException failed) {
-            LOG.warn(
-                    "the snapshots are read one by one, because restic mount has failed: {}",
-                    failed.getMessage());
-            for (Wanted file : files) {
-                Files.deleteIfExists(file.target());
-            }
-            return false;
-        }
+        restic.run(restic.command(wrapper, "mount", "--no-lock", "--path-template=ids/%I"));
     }
 
     private void extractOne(String snapshot, List<Wanted> files)

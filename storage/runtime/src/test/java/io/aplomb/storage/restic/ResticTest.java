@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -354,6 +355,36 @@ class ResticTest {
         sh(
                 "dd if=/dev/zero of=$(ls -S vault/data/*/* | head -n 1) bs=1 seek=200000 count=16 conv=notrunc");
         assertThatThrownBy(() -> restic.readAll(snapshot)).isInstanceOf(DamageException.class);
+    }
+
+    @Test
+    void failedReading_countsAsDamage_onlyIfItFailsAgainWhileTheRepositoryAnswers()
+            throws Exception {
+        sh("echo one >source/note");
+        String snapshot = store();
+        List<Snapshot> all = restic.snapshots();
+        Iterator<String> faults =
+                List.of(
+                                "mv vault/index away",
+                                "mv away vault/index",
+                                "mv vault/index away",
+                                "true",
+                                "mv vault gone")
+                        .iterator();
+        Restic.Work<String> reading =
+                () -> {
+                    SystemPrograms.run("env", "--chdir=" + directory, "sh", "-c", faults.next());
+                    restic.readAll(snapshot);
+                    return "read";
+                };
+
+        assertThat(restic.confirmingDamage(reading)).isEqualTo("read");
+        assertThatThrownBy(() -> restic.confirmingDamage(reading))
+                .isInstanceOf(DamageException.class);
+        assertThatThrownBy(() -> restic.confirmingDamage(reading))
+                .isExactlyInstanceOf(IOException.class);
+        assertThatThrownBy(() -> new RepositoryRepair(restic).isComplete(all))
+                .isExactlyInstanceOf(IOException.class);
     }
 
     @Test

@@ -304,7 +304,10 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
             throws IOException, InterruptedException {
         String result;
         try {
-            result = new Restoration(context).trial(backup, withLog);
+            result =
+                    context.restic()
+                            .confirmingDamage(
+                                    () -> new Restoration(context).trial(backup, withLog));
         } catch (IOException failed) {
             context.commit(
                     job ->

@@ -49,7 +49,8 @@ final class Runs {
                             .bandwidthKib()
                             .ifPresent(restic::limit);
                 }
-                T result = body.run(new RunContext(local, task, run, destination, restic));
+                RunContext context = new RunContext(local, task, run, destination, restic);
+                T result = task.watching(restic::repeatedError, () -> body.run(context));
                 problem = "";
                 return result;
             }

@@ -1,8 +1,10 @@
 package io.aplomb.storage.backup.node;
 
 import io.aplomb.storage.restic.DamageException;
+import io.aplomb.storage.restic.Restic;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -18,6 +20,7 @@ final class Task {
     private final Request request;
     private final Thread thread;
     private volatile Supplier<String> progress = () -> "starting";
+    private volatile Supplier<Optional<String>> repeatedError = Optional::empty;
     private final AtomicBoolean measuring = new AtomicBoolean();
     private volatile String recentProgress = "starting";
     private volatile @Nullable TaskStatus outcome;
@@ -111,6 +114,18 @@ final class Task {
                 };
     }
 
+    /** Runs some work, and adds to its progress the error for which it repeats a request. */
+    <T> T watching(Supplier<Optional<String>> error, Restic.Work<T> work)
+            throws IOException, InterruptedException {
+        Supplier<Optional<String>> outer = repeatedError;
+        repeatedError = error;
+        try {
+            return work.run();
+        } finally {
+            repeatedError = outer;
+        }
+    }
+
     TaskStatus status() {
         TaskStatus ended = outcome;
         return ended != null
@@ -134,7 +149,12 @@ final class Task {
     }
 
     private String measure() {
-        String text = progress.get();
+        String text =
+                progress.get()
+                        + repeatedError
+                                .get()
+                                .map(error -> "; trying again after: " + error)
+                                .orElse("");
         recentProgress = text;
         return text;
     }
