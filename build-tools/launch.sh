@@ -6,9 +6,12 @@
 # A virtual thread that waits for a lock while it loads a class keeps its carrier thread (JEP 491). With one carrier per
 # processor, two such threads can leave none for the virtual thread that is to get the lock next, and the process hangs.
 # Carriers are created only when they are needed.
+#
+# By default, a cache also has machine code for the processor that created it. JDK 25 runs that code on any other processor,
+# and dies with SIGILL if that lacks an instruction (JDK-8388703).
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
-  -Djdk.virtualThreadScheduler.parallelism=32
+  -Djdk.virtualThreadScheduler.parallelism=32 -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
 # The serial collector uses the least memory, but collects old objects only when the heap is full, in one long pause. The
@@ -110,8 +113,9 @@ launch() {
       set -- -Xlog:all=off -Xlog:all=warning,aot=off,cds=off:stderr "$@"
       ;;
   esac
-  # In another locale, Java cannot open every file name. Nothing else in the program depends on the locale.
-  export LC_ALL=C.UTF-8
+  # In another locale, Java cannot open every file name. Nothing else in the program depends on the locale. On macOS,
+  # which may lack this locale, file names are always in UTF-8.
+  [ -d /System/Library ] || export LC_ALL=C.UTF-8
   # shellcheck disable=SC2086 # a list of options
   exec "$java_home/bin/java" $jvm_options "$@"
 }

@@ -117,10 +117,7 @@ record WatchdogLauncher(Path directory, String build, WatchdogProgram program) {
         arguments.add(Files.readSymbolicLink(Path.of("/proc/self/exe")).toString());
         arguments.addAll(JVM_OPTIONS);
         arguments.addAll(
-                StartupCache.WATCHDOG
-                        .trainingOption()
-                        .map(List::of)
-                        .orElseGet(StartupCache.WATCHDOG::options));
+                StartupCache.WATCHDOG.trainingOptions().orElseGet(StartupCache.WATCHDOG::options));
         arguments.add("-cp");
         arguments.add(System.getProperty("java.class.path"));
         arguments.add(program.mainClass().getName());

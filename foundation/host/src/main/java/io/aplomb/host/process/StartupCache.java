@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The ahead-of-time cache (JEP 483) of a JVM that this process starts from its own jar.
@@ -36,13 +37,22 @@ public enum StartupCache {
 
     /** Returns the JVM options that use the cache, if there is one. */
     public List<String> options() {
-        return file().map(file -> List.of("-XX:AOTCache=" + file, "-Xlog:aot=off", "-Xlog:cds=off"))
+        return file().map(
+                        file -> portable("-XX:AOTCache=" + file, "-Xlog:aot=off", "-Xlog:cds=off"))
                 .orElse(List.of());
     }
 
-    /** Returns the JVM option that creates the cache, if this is a training run. */
-    public Optional<String> trainingOption() {
-        return in(TRAINING).map(file -> "-XX:AOTCacheOutput=" + file);
+    /** Returns the JVM options that create the cache, if this is a training run. */
+    public Optional<List<String>> trainingOptions() {
+        return in(TRAINING).map(file -> portable("-XX:AOTCacheOutput=" + file));
+    }
+
+    /** A cache is copied to other processors, so it must have no machine code; see launch.sh. */
+    private static List<String> portable(String... options) {
+        return Stream.concat(
+                        Stream.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"),
+                        Stream.of(options))
+                .toList();
     }
 
     private Optional<Path> in(String property) {
