@@ -96,6 +96,7 @@
         <caffeine.version>3.2.2</caffeine.version>
         <checker-qual.version>3.49.3</checker-qual.version>
         <commons-codec.version>1.22.0</commons-codec.version>
+        <commons-compress.version>1.28.0</commons-compress.version>
         <errorprone.version>2.50.0</errorprone.version>
         <google-java-format.version>1.36.1</google-java-format.version>
         <gson.version>2.13.2</gson.version>
@@ -418,6 +419,11 @@
                 <groupId>commons-codec</groupId>
                 <artifactId>commons-codec</artifactId>
                 <version>${commons-codec.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.commons</groupId>
+                <artifactId>commons-compress</artifactId>
+                <version>${commons-compress.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.google.code.gson</groupId>

@@ -1,7 +1,7 @@
 # shellcheck shell=sh
-# find_jdk N [PROGRAM]: prints the home of a JDK of release N or newer: JAVA_HOME, then /usr/lib/jvm, then PATH.
+# find_jdk N [PROGRAM]: prints the home of a JDK of release N or newer: JAVA_HOME, then the usual directories, then PATH.
 # It must have PROGRAM, by default java. A build asks for javac, which a JRE lacks.
-# Sourced by ./aplomb and ./mvnw; plain sh, no external command beyond sed and the JDK's own `release` file.
+# Sourced by ./aplomb, ./mvnw and the client; plain sh, no external command beyond sed and the JDK's own `release` file.
 
 jdk_release() { # HOME -> feature release on standard output, nothing when HOME is not a JDK
   [ -x "$1/bin/$needed" ] && [ -r "$1/release" ] || return 0
@@ -15,7 +15,8 @@ find_jdk() {
     release=$(jdk_release "$JAVA_HOME")
     if [ "${release:-0}" -ge "$wanted" ]; then echo "$JAVA_HOME"; return 0; fi
   fi
-  for home in /usr/lib/jvm/*; do
+  for home in /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
+    /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
     [ -x "$home/bin/javac" ] || continue
     release=$(jdk_release "$home")
     [ "${release:-0}" -ge "$wanted" ] || continue

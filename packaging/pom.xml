@@ -13,6 +13,9 @@
     <description>The .deb, .rpm and .tar.gz packages. Built only with the profile "dist".</description>
 
     <properties>
+        <!-- The JDK of which the Java runtime is made. For arm64 on another processor, also select the profile "arm". -->
+        <runtime.jdk>${java.home}</runtime.jdk>
+        <packaging.target>${project.basedir}/target</packaging.target>
         <tree>${project.build.directory}/tree</tree>
         <licenses>${project.build.directory}/licenses</licenses>
         <deb.architecture>amd64</deb.architecture>
@@ -28,6 +31,7 @@
     </dependencies>
 
     <build>
+        <directory>${packaging.target}</directory>
         <plugins>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
@@ -132,8 +136,11 @@
                             <executable>${project.basedir}/assemble.sh</executable>
                             <arguments>
                                 <argument>${java.home}</argument>
+                                <argument>${runtime.jdk}</argument>
+                                <argument>${rpm.architecture}</argument>
                                 <argument>${project.version}</argument>
                                 <argument>${project.build.outputTimestamp}</argument>
+                                <argument>${project.build.directory}</argument>
                             </arguments>
                         </configuration>
                     </execution>
@@ -151,7 +158,7 @@
                         </goals>
                         <configuration>
                             <deb>[[buildDir]]/aplomb_${package.version}_${deb.architecture}.deb</deb>
-                            <controlDir>${project.basedir}/deb</controlDir>
+                            <controlDir>${project.build.directory}/deb</controlDir>
                             <skipPOMs>false</skipPOMs>
                             <attach>false</attach>
                             <changesEnabled>false</changesEnabled>
@@ -304,7 +311,6 @@
 
     <profiles>
         <profile>
-            <!-- The Java runtime is that of the build machine. -->
             <id>arm</id>
             <activation>
                 <os>

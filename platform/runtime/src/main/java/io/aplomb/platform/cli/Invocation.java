@@ -234,6 +234,17 @@ public record Invocation(
         return new Invocation(more, fileOption, lab, machine);
     }
 
+    /** Returns this command line without an option that has a value, however often it is given. */
+    Invocation without(String option) {
+        List<String> fewer = new ArrayList<>(tokens);
+        for (int index; (index = indexOf(fewer, option)) >= 0; ) {
+            if (fewer.remove(index).equals(option) && index < end(fewer)) {
+                fewer.remove(index);
+            }
+        }
+        return new Invocation(fewer, fileOption, lab, machine);
+    }
+
     /** Returns the arguments for a parser that sees this computer's files. */
     public List<String> localArguments() {
         return readsFile() && fileOption.isPresent() ? with(FILE + "=" + file()).tokens : tokens;

@@ -29,6 +29,7 @@ import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.remote.Distributions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -62,6 +63,11 @@ public record PlatformCommands(
     /** Runs a command, and returns its exit code. */
     public int run(Arguments command) {
         try {
+            if (command.has(Distributions.OPTION)) {
+                throw new IOException(
+                        "only a command that runs through ssh installs Aplomb; remove "
+                                + Distributions.OPTION);
+            }
             return switch (command.command().getFirst()) {
                 case "init" -> new InitCommand(in, out).run(command);
                 case "plan" -> plan(command);

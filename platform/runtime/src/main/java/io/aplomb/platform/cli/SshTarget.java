@@ -12,6 +12,7 @@ import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
+import io.aplomb.platform.remote.Distributions;
 import io.aplomb.platform.remote.Installation;
 import io.aplomb.platform.remote.RemoteMachine;
 import io.aplomb.platform.remote.RemoteSite;
@@ -19,6 +20,7 @@ import io.aplomb.platform.remote.RollingUpgrade;
 import io.aplomb.platform.remote.Ssh;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,10 +49,11 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         if (dump.isPresent()) {
             return dump(invocation, new DumpFile(dump.get().operands().getLast(), err));
         }
-        FileTransfer transfer = FileTransfer.of(invocation, err);
         if (!invocation.readsFile()) {
-            return transfer.run(firstRunning(invocation, Source.describe(invocation.file())));
+            return FileTransfer.of(invocation, err)
+                    .run(firstRunning(invocation, Source.describe(invocation.file())));
         }
+        FileTransfer transfer = FileTransfer.of(invocation.without(Distributions.OPTION), err);
         // A mistake must be reported before anything is installed.
         Arguments command = PlatformSpec.parse(invocation);
         if (invocation.isUpgrade()) {
@@ -93,6 +96,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
 
     private int plan(Arguments command, Source source, FileTransfer transfer)
             throws IOException, InterruptedException {
+        Distributions distributions = distributions(command);
         int code = 0;
         for (Platform platform : source.contents().sites()) {
             Desired desired = source.compile(platform);
@@ -104,6 +108,9 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 Plan plan = Plan.of(desired, Observed.nothing(""), false);
                 out.print("\n" + PlanText.of(platform, plan, PlatformSpec.shown(command, desired)));
             }
+            for (Installation each : site.installations()) {
+                each.check(distributions);
+            }
         }
         return code;
     }
@@ -112,6 +119,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
             throws IOException, InterruptedException {
         Map<String, List<String>> created = new HashMap<>();
         Set<String> founded = new HashSet<>();
+        Distributions distributions = distributions(command);
         SiteRuns.Run run =
                 platform -> {
                     Desired desired = source.compile(platform);
@@ -132,7 +140,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                     }
                     List<String> empty =
                             created.computeIfAbsent(platform.name(), _ -> new ArrayList<>());
-                    empty.addAll(install(command, site));
+                    empty.addAll(install(command, site, distributions));
                     FileTransfer confirmed = transfer;
                     for (String directory : empty) {
                         confirmed = confirmed.with(PlatformSpec.CONFIRM + "=" + directory);
@@ -156,15 +164,14 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 machines.add(RemoteMachine.examine(ssh, List.of()).ssh());
             }
         }
-        RollingUpgrade upgrade = RollingUpgrade.ofThisComputer();
-        String version = upgrade.version();
+        RollingUpgrade upgrade = RollingUpgrade.to(distributions(command));
+        String version = "aplomb " + upgrade.source().version();
         List<RollingUpgrade.Turn> turns = upgrade.plan(machines);
         if (turns.isEmpty()) {
-            out.printf("No changes: all machines have this computer's %s.%n", version);
+            out.printf("No changes: all machines have this build of %s.%n", version);
             return;
         }
-        out.printf(
-                "Plan: install this computer's %s, and restart the daemon, in turn on:%n", version);
+        out.printf("Plan: install %s, and restart the daemon, in turn on:%n", version);
         turns.forEach(turn -> out.println("  " + turn.description()));
         requireConsent(command);
         try (RunLock lock =
@@ -211,6 +218,11 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 ssh.machine());
     }
 
+    private static Distributions distributions(Arguments command) {
+        return new Distributions(
+                command.list(Distributions.OPTION).stream().map(Path::of).toList());
+    }
+
     private static void requireConsent(Arguments command) throws IOException {
         if (!PlatformCommands.isConfirmed(
                 command.list(PlatformSpec.CONFIRM), INSTALL, "These change the machines.")) {
@@ -248,10 +260,10 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     }
 
     /** Returns the empty databases that the packages have created, which a replica may replace. */
-    private List<String> install(Arguments command, RemoteSite site)
+    private List<String> install(Arguments command, RemoteSite site, Distributions distributions)
             throws IOException, InterruptedException {
         for (Installation each : site.installations()) {
-            each.check();
+            each.check(distributions);
         }
         if (printInstallations(site)) {
             requireConsent(command);
@@ -259,7 +271,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         site.closeNewMachines();
         List<String> created = new ArrayList<>();
         for (Installation each : site.installations()) {
-            created.addAll(each.run(out::println));
+            created.addAll(each.run(distributions, out::println));
         }
         return created;
     }

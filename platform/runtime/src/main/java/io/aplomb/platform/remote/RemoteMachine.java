@@ -36,10 +36,20 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     private static final String MEMBERSHIP =
             new StateDirectory(StateDirectory.DEFAULT).membership().toString();
     private static final String NAME = "name ";
-    private static final String ARCHITECTURE = "architecture ";
+
+    /**
+     * Prints the path of an Aplomb that does not start. That of a running daemon is not tried,
+     * which saves the start of a JVM.
+     */
+    private static final String TRY_PROGRAM =
+            "program=$(command -v aplomb || find /usr/local/bin/aplomb 2>/dev/null || true);"
+                    + " [ -z \"$program\" ] || systemctl -q is-active aplomb 2>/dev/null"
+                    + " || (ulimit -c 0; APLOMB_JAVA_OPTS=-XX:ErrorFile=/dev/null \"$program\" --version) >/dev/null 2>&1"
+                    + " || echo \"broken $program\"";
 
     private static final String SCRIPT =
-            "echo; echo \"name $(uname -n)\"; echo \"architecture $(uname -m)\"; for sign; do"
+            "echo; echo \"name $(uname -n)\"; %s; %s; for sign; do"
+                            .formatted(ProgramSystem.SCRIPT, TRY_PROGRAM)
                     + " if case $sign in /*) ls -d $sign;; package:*) "
                     + Requirement.PACKAGE_TEST
                     + ";; *) command -v \"$sign\";; esac >/dev/null 2>&1;"
@@ -80,7 +90,7 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
 
     /** Returns whether its daemon is running. */
     public boolean hasDaemon() {
-        return has(APLOMB) && has(SOCKET);
+        return has(APLOMB) && has(SOCKET) && brokenProgram().isEmpty();
     }
 
     /** Returns whether it belongs to a cluster. */
@@ -97,8 +107,13 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
         return facts.contains("has " + sign);
     }
 
-    String architecture() {
-        return value(ARCHITECTURE);
+    ProgramSystem system() {
+        return ProgramSystem.of(facts);
+    }
+
+    /** Returns the path of its Aplomb, if that does not start. */
+    Optional<String> brokenProgram() {
+        return Optional.of(value("broken ")).filter(path -> !path.isEmpty());
     }
 
     private static String unfinishedSign(Requirement requirement) {

@@ -7,6 +7,7 @@ import io.aplomb.platform.network.NetworkService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,8 +80,12 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
                         + "\nIf its lab is running, add --lab.");
     }
 
+    /** Returns a member whose daemon runs, or else one that its {@link Installation} will start. */
     private Optional<RemoteMachine> member() {
-        return nodes().stream().filter(each -> each.isMember() && each.hasDaemon()).findFirst();
+        return nodes().stream()
+                .filter(RemoteMachine::isMember)
+                .filter(each -> each.hasDaemon() || each.brokenProgram().isPresent())
+                .min(Comparator.comparing(each -> !each.hasDaemon()));
     }
 
     private List<RemoteMachine> nodes() {

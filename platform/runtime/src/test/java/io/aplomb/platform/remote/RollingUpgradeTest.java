@@ -37,6 +37,8 @@ class RollingUpgradeTest {
         program("ssh", SSH);
         program("id", "echo 0");
         program("sync", "");
+        program("getconf", "echo glibc 2.36");
+        program("uname", "echo x86_64");
         program("systemd-sysusers", "");
         program(
                 "systemctl",
@@ -51,6 +53,9 @@ class RollingUpgradeTest {
     private void install(String name, String version) throws IOException {
         program(name + "/lib/aplomb/aplomb", APLOMB.formatted(version));
         write(name + "/lib/aplomb/startup-" + version, "");
+        write(
+                name + "/" + Distribution.DESCRIPTION,
+                "version=%s\narchitecture=x86_64\nglibc=2.17".formatted(version));
         write(name + "/lib/systemd/system/aplomb.service", version);
         write(name + "/lib/sysusers.d/aplomb.conf", version);
         Files.createSymbolicLink(
@@ -73,7 +78,11 @@ class RollingUpgradeTest {
         List<Ssh> machines =
                 List.of(new Ssh("n1", "n1", environment), new Ssh("n2", "n2", environment));
         RollingUpgrade upgrade =
-                new RollingUpgrade(directory.resolve(source), "/PREFIX", Duration.ZERO, 1);
+                new RollingUpgrade(
+                        new Distributions(List.of(directory.resolve(source))),
+                        "/PREFIX",
+                        Duration.ZERO,
+                        1);
         upgrade.run(upgrade.plan(machines), despiteProblems, _ -> {});
     }
 
