@@ -27,6 +27,7 @@ import io.aplomb.host.logging.Logging;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.process.ThisComputer;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.lab.cli.LabCommand;
 import io.aplomb.lab.cli.LabEvents;
@@ -101,6 +102,9 @@ final class CommandLineProgram {
                     DemoCommand.NAME,
                     DemoCommand.SERVER,
                     DemoCommand.PLATFORM);
+
+    /** The commands that run on any system, like those that work through {@code ssh}. */
+    private static final Set<String> PORTABLE = Set.of("init", COMPLETION);
 
     private final Map<String, ToIntFunction<List<String>>> foreign;
     private final ToIntFunction<Arguments> daemon;
@@ -204,6 +208,9 @@ final class CommandLineProgram {
     private int parse(List<String> all) {
         int index = commandIndex(all.toArray(new String[0]));
         try {
+            if (index >= 0 && !ThisComputer.isLinux()) {
+                requirePortable(all.subList(index, all.size()));
+            }
             if (index == 0 && foreign.containsKey(all.getFirst())) {
                 // These commands set up their own logging, and the start-up time of some matters.
                 return foreign(all.getFirst(), all.subList(1, all.size()));
@@ -228,6 +235,27 @@ final class CommandLineProgram {
             err.println("Error: " + invalid.getMessage());
             return FAILED;
         }
+    }
+
+    /** Fails unless a command line that runs on this computer needs nothing of Linux. */
+    private void requirePortable(List<String> line) throws UsageException {
+        String name = line.getFirst();
+        if (PORTABLE.contains(name)
+                || !names().contains(name)
+                || (CommandTable.has(name) && Arguments.asksForHelp(line))
+                || (CommandTable.has(name)
+                        && line.size() == 1
+                        && !name.equals(STATUS)
+                        && CommandTable.get(name).needsSubcommand())
+                || (name.equals("plan") && line.contains(PlatformSpec.OFFLINE))) {
+            return;
+        }
+        throw new UsageException(
+                "on this computer, 'aplomb %s' needs Linux".formatted(name),
+                Invocation.supports(line)
+                        ? List.of(
+                                "to run it on the machines, use the directory of platform.yaml, or add --file FILE")
+                        : List.of());
     }
 
     private static LogFormat logFormat(String name) throws UsageException {

@@ -1,5 +1,6 @@
 package io.aplomb.host.account;
 
+import io.aplomb.host.process.ThisComputer;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.IdMap;
 import io.aplomb.linux.PlatformThread.Task;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -96,6 +98,18 @@ public record SystemAccount(User user, List<Integer> groups, boolean switched) {
                             + " choose another directory");
         }
         return withId(control.owner());
+    }
+
+    /**
+     * Returns the user ID of the {@linkplain #controlling controlling} account, if this process is
+     * root on Linux and that account is another one.
+     */
+    public static OptionalInt otherOwner(Path path) throws IOException {
+        if (!ThisComputer.isLinux()) {
+            return OptionalInt.empty();
+        }
+        SystemAccount account = controlling(path);
+        return account.switched ? OptionalInt.of(account.uid()) : OptionalInt.empty();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.EventSink;
 import io.aplomb.api.event.EventTime;
 import io.aplomb.api.event.Measurement;
+import io.aplomb.host.process.ThisComputer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +35,12 @@ public final class EventJournal implements EventSink, AutoCloseable {
     private static final int MAX_WAITING = 4096;
 
     private static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
-    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+    private static final String BOOT = "/proc/sys/kernel/random/boot_id";
 
     /** The environment variable that overrides the host name as the machine's name. */
     public static final String NODE = "APLOMB_NODE";
 
-    private final String boot = line(BOOT);
+    private final String boot = line(Path.of(BOOT));
     private final String node;
     private final String component;
     private final Queue<Event> waiting = new ConcurrentLinkedQueue<>();
@@ -82,7 +82,7 @@ public final class EventJournal implements EventSink, AutoCloseable {
     public static String nodeName(Map<String, String> environment) {
         return Optional.of(environment.getOrDefault(NODE, ""))
                 .filter(named -> !named.isEmpty())
-                .orElseGet(() -> line(HOST_NAME));
+                .orElseGet(ThisComputer::name);
     }
 
     private static String line(Path file) {

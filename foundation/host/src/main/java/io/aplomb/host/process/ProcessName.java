@@ -36,7 +36,7 @@ public final class ProcessName {
      */
     public static void apply() {
         String name = System.getProperty(NAME_PROPERTY, "");
-        if (name.isEmpty()) {
+        if (name.isEmpty() || !ThisComputer.isLinux()) {
             return;
         }
         try {

@@ -31,10 +31,12 @@ public final class TemporaryDirectory {
 
     /**
      * Points {@code java.io.tmpdir} at a safe directory. Must be called before any native library
-     * is unpacked.
+     * is unpacked. Aplomb has such libraries only for Linux.
      */
     public static void secure() {
-        System.setProperty(PROPERTY, find().map(Path::toString).orElse(NOWHERE));
+        if (ThisComputer.isLinux()) {
+            System.setProperty(PROPERTY, find().map(Path::toString).orElse(NOWHERE));
+        }
     }
 
     /** Creates a private directory in a safe one. */

@@ -38,11 +38,6 @@ public final class TerminalRelay {
                 || Descriptors.isTerminal(ERRORS);
     }
 
-    /** Returns whether the standard output of this process is a terminal. */
-    public static boolean isOutputATerminal() {
-        return Descriptors.isTerminal(OUTPUT);
-    }
-
     /** Sets a child's output and errors, for {@link #copyOutput}. */
     public static ProcessBuilder redirectOutput(ProcessBuilder builder) {
         return builder.redirectOutput(redirect(OUTPUT)).redirectError(redirect(ERRORS));

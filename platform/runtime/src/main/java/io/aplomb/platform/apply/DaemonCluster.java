@@ -17,7 +17,6 @@ import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
 import io.aplomb.host.rpc.AdminRequest;
-import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
@@ -40,18 +39,13 @@ import java.util.function.Consumer;
 
 /** The cluster behind a daemon's admin socket. Thread-safe. */
 public final class DaemonCluster implements Cluster {
-    /** The variable that names the {@link #author} of a command that runs through {@code ssh}. */
-    public static final String AUTHOR = "APLOMB_AUTHOR";
-
-    private static final long POLL_MS = 200;
-
     /** Every upload passes through the local daemon, and takes some megabytes of its heap. */
     private static final int CONCURRENT_STEPS = 4;
 
     private final Path socket;
     private final String self;
     private final String user;
-    private final String author;
+    private final LocalSession session;
     private final AplombPlatform platform;
     private final Consumer<String> progress;
 
@@ -64,8 +58,8 @@ public final class DaemonCluster implements Cluster {
     public DaemonCluster(Map<String, String> environment, Consumer<String> progress) {
         this.socket = StateDirectory.of(environment).socket();
         this.self = EventJournal.nodeName(environment);
-        this.user = environment.getOrDefault("SUDO_USER", environment.getOrDefault("USER", "root"));
-        this.author = environment.getOrDefault(AUTHOR, user + "@" + self);
+        this.user = LocalSession.user(environment);
+        this.session = LocalSession.of(environment, progress);
         this.platform = new AplombPlatform(environment);
         this.progress = progress;
     }
@@ -77,7 +71,7 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public String author() {
-        return author;
+        return session.author();
     }
 
     @Override
@@ -209,11 +203,11 @@ public final class DaemonCluster implements Cluster {
 
     @Override
     public long nowMs() {
-        return SystemClock.nowMs();
+        return session.nowMs();
     }
 
     @Override
     public void pause() throws InterruptedException {
-        Thread.sleep(POLL_MS); // not a Poll: the tests of apply replace this clock
+        session.pause();
     }
 }

@@ -30,7 +30,7 @@ public final class RunLock implements AutoCloseable {
     private static final Duration RENEWAL = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(RunLock.class);
 
-    private final Cluster cluster;
+    private final CommandSession session;
     private final Run own;
     private final Thread owner = Thread.currentThread();
     private final Thread atExit = new Thread(this::release);
@@ -44,16 +44,14 @@ public final class RunLock implements AutoCloseable {
 
     /**
      * Prepares the lock, without taking it. The calling thread is interrupted if it loses the lock.
-     *
-     * @param cluster provides the author, the clock and the output
      */
-    public RunLock(Cluster cluster, String command) {
-        this.cluster = cluster;
+    public RunLock(CommandSession session, String command) {
+        this.session = session;
         this.own =
                 new Run(
                         UUID.randomUUID().toString(),
                         command,
-                        cluster.author(),
+                        session.author(),
                         System.currentTimeMillis(),
                         0);
     }
@@ -68,7 +66,7 @@ public final class RunLock implements AutoCloseable {
         Run first = claim(machines, Optional.empty());
         if (!isOwn(first)) {
             Optional<String> _ =
-                    cluster.poll(
+                    session.poll(
                             LEASE,
                             () ->
                                     send(machines, machine -> machine.read(RunValue.LOCK))
@@ -126,7 +124,7 @@ public final class RunLock implements AutoCloseable {
                 update(machines, known -> known.map(run -> isOwn(run) ? run.renewed() : run));
         if (holder.filter(this::isOwn).isEmpty()
                 && sites.stream().anyMatch(site -> !site.renewals().isStopped())) {
-            cluster.report(
+            session.report(
                     "Error: this command stops, because it has lost the lock to another one");
             owner.interrupt();
             sites.forEach(site -> site.renewals().stop());

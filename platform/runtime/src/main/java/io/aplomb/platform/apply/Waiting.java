@@ -2,7 +2,10 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.host.time.Loop;
 
-/** The report about a call that blocks for more than {@link Cluster#SILENT_WAIT}. Thread-safe. */
+/**
+ * The report about a call that blocks for more than {@link CommandSession#SILENT_WAIT}.
+ * Thread-safe.
+ */
 final class Waiting implements AutoCloseable {
     private static final long REPEAT_MS = 60_000;
 
@@ -12,7 +15,7 @@ final class Waiting implements AutoCloseable {
     Waiting(Loop.Task report) {
         loop =
                 new Loop("waiting", report, () -> REPEAT_MS)
-                        .startingAfter(Cluster.SILENT_WAIT)
+                        .startingAfter(CommandSession.SILENT_WAIT)
                         .expectingOutages();
         loop.start();
     }

@@ -1,8 +1,7 @@
 package io.aplomb.platform.cli;
 
 import io.aplomb.host.account.SystemAccount;
-import io.aplomb.host.process.ProcessRunner;
-import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.process.ThisComputer;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.model.Application;
@@ -15,20 +14,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 
 /** The Git commits of the applications' files. */
 final class Commits {
     /** The variable that carries them through {@code ssh}, since a bundle has no repository. */
     static final String VARIABLE = "APLOMB_COMMITS";
 
-    private static final int LIMIT_S = 10;
     private static final int MAX_CHARS = 72;
-    private static final int OUTPUT_BYTES = 4096;
 
     /** Prints the commit, with a plus sign if tracked files differ from it. */
     private static final String DESCRIBE =
-            "[ -n \"$(git ls-files . | head -n 1)\" ] && git diff --quiet HEAD -- . && plus= || plus=+;"
+            "cd \"$1\" || exit; export GIT_OPTIONAL_LOCKS=0;"
+                    + " [ -n \"$(git ls-files . | head -n 1)\" ] && git diff --quiet HEAD -- . && plus= || plus=+;"
                     + " git log -1 --abbrev=12 --format=\"%h$plus %s\"";
 
     private record Known(Map<String, String> byApplication) {}
@@ -59,7 +56,6 @@ final class Commits {
         return Json.write(new Known(commits));
     }
 
-    /** A repository's configuration can run programs, so Git runs as the directory's owner. */
     private static Optional<String> describe(Path directory)
             throws IOException, InterruptedException {
         Path top = directory;
@@ -69,18 +65,21 @@ final class Commits {
         if (top == null) {
             return Optional.empty();
         }
-        List<String> command =
-                new ArrayList<>(SystemAccount.controlling(top.resolve(".git")).commandPrefix());
-        command.addAll(
-                List.of("/bin/sh", "-c", "cd \"$0\" || exit; " + DESCRIBE, directory.toString()));
-        ProcessRunner.Result result =
-                SystemPrograms.runner(command)
-                        .addEnvironment(Map.of("GIT_OPTIONAL_LOCKS", "0"))
-                        .capture(OUTPUT_BYTES)
-                        .run(LIMIT_S, TimeUnit.SECONDS);
-        String line = result.output().strip().replaceAll("\\p{Cntrl}", " ");
-        return result.status() == 0
-                ? Optional.of(line.substring(0, Math.min(line.length(), MAX_CHARS)))
-                : Optional.empty();
+        return ThisComputer.output(asOwner(top.resolve(".git")), DESCRIBE, directory.toString())
+                .map(output -> output.strip().replaceAll("\\p{Cntrl}", " "))
+                .map(line -> line.substring(0, Math.min(line.length(), MAX_CHARS)));
+    }
+
+    /**
+     * A repository's configuration can run programs, so root runs Git as its owner, and without
+     * root's terminal.
+     */
+    private static List<String> asOwner(Path repository) throws IOException {
+        if (!ThisComputer.isLinux() || SystemAccount.otherOwner(repository).isEmpty()) {
+            return List.of();
+        }
+        List<String> prefix = new ArrayList<>(List.of("/usr/bin/setsid", "--wait"));
+        prefix.addAll(SystemAccount.controlling(repository).commandPrefix());
+        return prefix;
     }
 }

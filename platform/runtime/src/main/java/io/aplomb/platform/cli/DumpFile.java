@@ -2,7 +2,7 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.base.text.Amounts;
 import io.aplomb.databases.client.TransferMeter;
-import io.aplomb.linux.Descriptors;
+import io.aplomb.host.process.ThisComputer;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -37,10 +37,10 @@ record DumpFile(String name, PrintStream err) {
     }
 
     /** Fails unless the file can be created. */
-    void check() throws IOException {
+    void check() throws IOException, InterruptedException {
         if (!name.equals(STANDARD_OUTPUT)) {
             FileTransfer.checkNew(Path.of(name));
-        } else if (Descriptors.isTerminal(1)) {
+        } else if (ThisComputer.isOutputATerminal()) {
             throw new IOException(
                     "a dump is not written to a terminal; name a file, or use a pipe");
         }

@@ -5,7 +5,7 @@ import io.aplomb.daemon.report.ReportCommand;
 import io.aplomb.databases.client.ImportSource;
 import io.aplomb.databases.client.TransferMeter;
 import io.aplomb.host.file.AtomicFile;
-import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.LocalSession;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.remote.Ssh;
 import java.io.IOException;
@@ -205,9 +205,9 @@ record FileTransfer(
     private List<String> aplomb(Ssh ssh, List<String> tokens)
             throws IOException, InterruptedException {
         String author =
-                new DaemonCluster(ssh.environment(), _ -> {}).author()
+                LocalSession.of(ssh.environment(), _ -> {}).author()
                         + bundle.map(source -> ":" + source.file().normalize()).orElse("");
-        List<String> command = new ArrayList<>(List.of("env", DaemonCluster.AUTHOR + "=" + author));
+        List<String> command = new ArrayList<>(List.of("env", LocalSession.AUTHOR + "=" + author));
         if (bundle.isPresent() && invocation.command().equals("apply")) {
             command.add(
                     Commits.VARIABLE + "=" + Commits.encode(Commits.of(bundle.get(), Map.of())));

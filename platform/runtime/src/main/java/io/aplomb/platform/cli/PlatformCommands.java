@@ -122,33 +122,43 @@ public record PlatformCommands(
     private int plan(Arguments command) throws IOException, InterruptedException {
         Source source = source(command);
         warn(source, err);
-        boolean offline = command.has(PlatformSpec.OFFLINE);
-        if (!offline && Files.exists(StateDirectory.of(environment).socket())) {
+        if (command.has(PlatformSpec.OFFLINE)) {
+            return planOffline(source, command);
+        }
+        if (Files.exists(StateDirectory.of(environment).socket())) {
             source = source.on(cluster(), requireOwnSite(source));
         }
+        Desired desired = compile(source, requireOwnSite(source));
+        Observed observed = new Observer(cluster()).observe(desired);
+        for (String machine : new TreeSet<>(observed.machines().keySet())) {
+            if (!Backlog.isOffline(observed.snapshot(), machine)) {
+                warnOfUntested(machine, cluster().machine(machine).untested(), err);
+            }
+        }
+        Plan plan = Plan.of(desired, observed, isInLab());
+        if (observed.snapshot().cluster() != null) {
+            Cluster cluster = cluster();
+            plan =
+                    cluster.local()
+                            .read(RunValue.REVISIONS)
+                            .guard(plan, source.revision(desired, cluster.author(), isInLab()));
+        }
+        return print(plan, desired, requireOwnSite(source), command);
+    }
+
+    private int planOffline(Source source, Arguments command) throws IOException {
         int code = OK;
-        for (Platform site :
-                offline ? source.contents().sites() : List.of(requireOwnSite(source))) {
+        for (Platform site : source.contents().sites()) {
             Desired desired = compile(source, site);
-            Observed observed =
-                    offline ? Observed.nothing("") : new Observer(cluster()).observe(desired);
-            for (String machine : new TreeSet<>(observed.machines().keySet())) {
-                if (!Backlog.isOffline(observed.snapshot(), machine)) {
-                    warnOfUntested(machine, cluster().machine(machine).untested(), err);
-                }
-            }
-            Plan plan = Plan.of(desired, observed, isInLab());
-            if (observed.snapshot().cluster() != null) {
-                Cluster cluster = cluster();
-                plan =
-                        cluster.local()
-                                .read(RunValue.REVISIONS)
-                                .guard(plan, source.revision(desired, cluster.author(), isInLab()));
-            }
-            out.print(PlanText.of(site, plan, PlatformSpec.shown(command, desired)));
-            code = plan.obstacles().isEmpty() ? code : FAILED;
+            Plan plan = Plan.of(desired, Observed.nothing(""), isInLab());
+            code = Math.max(code, print(plan, desired, site, command));
         }
         return code;
+    }
+
+    private int print(Plan plan, Desired desired, Platform site, Arguments command) {
+        out.print(PlanText.of(site, plan, PlatformSpec.shown(command, desired)));
+        return plan.obstacles().isEmpty() ? OK : FAILED;
     }
 
     static void warnOfUntested(String machine, List<String> software, PrintStream err) {

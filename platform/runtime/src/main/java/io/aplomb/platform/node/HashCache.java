@@ -82,7 +82,7 @@ public final class HashCache {
                         "hashes");
         if (home.isEmpty()
                 || !directory.isAbsolute()
-                || SystemAccount.controlling(directory).switched()) {
+                || SystemAccount.otherOwner(directory).isPresent()) {
             return none();
         }
         return new HashCache(

@@ -5,7 +5,7 @@ import io.aplomb.base.text.TerminalFilter;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
-import io.aplomb.host.process.TerminalRelay;
+import io.aplomb.host.process.ThisComputer;
 import io.aplomb.platform.apply.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.File;
@@ -30,12 +30,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Root on one machine, reached with the user's {@code ssh} and, for another account, with {@code
  * sudo}. The user's configuration decides the account, the keys and the jump hosts. Each method
- * blocks, and opens a connection. Immutable.
+ * blocks. Immutable.
  *
  * @param machine its name in the platform file
  * @param destination its name or its address, for {@code ssh}
+ * @param sharing the options by which its commands share one connection
  */
-public record Ssh(String machine, String destination, Map<String, String> environment) {
+public record Ssh(
+        String machine, String destination, Map<String, String> environment, List<String> sharing) {
     private static final Logger LOG = LoggerFactory.getLogger(Ssh.class);
 
     /** A machine that does not answer ends a command after 15 s, or after a minute of silence. */
@@ -64,18 +66,35 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** Creates the access to a machine, with a connection for each command. */
+    public Ssh(String machine, String destination, Map<String, String> environment) {
+        this(machine, destination, environment, List.of());
+    }
+
     /**
      * Returns the access to a machine, without connecting. It uses the machine's name if the user's
-     * configuration gives that a {@code HostName}, and otherwise its address.
+     * configuration gives that a {@code HostName}, and otherwise its address. The commands share a
+     * connection, by the user's {@code ControlPath} if there is one.
      */
     public static Ssh to(String machine, IpAddress address, Map<String, String> environment)
             throws IOException, InterruptedException {
-        Ssh byName = new Ssh(machine, machine, environment);
-        boolean configured =
-                collect("ssh", byName.ssh(List.of("-G", machine)), Input.NONE)
-                        .lines()
-                        .noneMatch(("hostname " + machine)::equalsIgnoreCase);
-        return configured ? byName : new Ssh(machine, address.toString(), environment);
+        Ssh ssh = new Ssh(machine, machine, environment);
+        List<String> settings = ssh.settings();
+        if (settings.stream().anyMatch(("hostname " + machine)::equalsIgnoreCase)) {
+            ssh = new Ssh(machine, address.toString(), environment);
+            settings = ssh.settings();
+        }
+        return settings.stream().anyMatch(line -> line.startsWith("controlpath "))
+                ? ssh
+                : new Ssh(
+                        machine,
+                        ssh.destination,
+                        environment,
+                        SharedConnections.options(ssh.destination));
+    }
+
+    private List<String> settings() throws IOException, InterruptedException {
+        return collect("ssh", ssh(List.of("-G", destination)), Input.NONE).lines().toList();
     }
 
     /** Returns the command that runs a script of one line, with the usual search path of root. */
@@ -119,24 +138,28 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         boolean terminal = Terminal.exists();
         String mark = "SSH_APLOMB_COMMAND=" + UUID.randomUUID();
         List<String> marked = Stream.concat(Stream.of("env", mark), command.stream()).toList();
-        boolean captured = !terminal && !TerminalRelay.isOutputATerminal();
+        boolean shown = !terminal && ThisComputer.isOutputATerminal();
         ProcessBuilder builder =
-                remote(captured ? delimited(marked) : marked, terminal).inheritIO();
+                remote(terminal ? marked : delimited(marked), terminal).inheritIO();
         builder.command().addAll(1, options);
         // After Ctrl-C, ssh must remain until the command has ended.
         builder.command().addAll(0, List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
-        // Without a terminal of its own, the command cannot know that its output reaches one.
-        if (captured) {
+        if (!terminal) {
             builder.redirectOutput(Redirect.PIPE).redirectError(Redirect.PIPE);
-        } else if (!terminal) {
-            TerminalRelay.redirectOutput(builder);
         }
         Process process = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> terminate(process, mark)));
-        if (captured) {
-            return relay(process, new FileOutputStream(FileDescriptor.out));
+        if (terminal) {
+            return process.waitFor();
         }
-        return terminal ? process.waitFor() : TerminalRelay.copyOutput(process);
+        OutputStream out = new FileOutputStream(FileDescriptor.out);
+        if (!shown) {
+            return relay(process, out, TerminalFilter.Mode.TEXT);
+        }
+        // Without a terminal of its own, the command cannot know that its output reaches one.
+        try (OutputStream screen = new TerminalFilter(out, TerminalFilter.Mode.SCREEN)) {
+            return relay(process, screen, TerminalFilter.Mode.SCREEN);
+        }
     }
 
     /**
@@ -150,10 +173,11 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         ProcessBuilder builder =
                 remote(delimited(script("exec \"$@\"", command)), false)
                         .redirectInput(new File("/dev/null"));
-        builder.command().add(1, "-C");
+        // A shared connection would not be compressed.
+        builder.command().addAll(1, List.of("-C", "-S", "none"));
         Process process = builder.start();
         try {
-            int status = relay(process, out);
+            int status = relay(process, out, TerminalFilter.Mode.TEXT);
             if (status != 0) {
                 throw new IOException(
                         "the command on %s has failed with status %d".formatted(machine, status));
@@ -164,10 +188,11 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
     }
 
     /** Copies the output of a {@link #delimited} command, and returns its exit code. */
-    private static int relay(Process process, OutputStream out)
+    private static int relay(Process process, OutputStream out, TerminalFilter.Mode errorMode)
             throws IOException, InterruptedException {
         try (InputStream output = process.getInputStream()) {
-            Thread errors = Thread.ofPlatform().daemon().start(() -> showErrors(process));
+            Thread errors =
+                    Thread.ofPlatform().daemon().start(() -> showErrors(process, errorMode));
             for (int count = 0; count < MAX_OUTPUT_BYTES && output.read() > 0; ) {
                 count++;
             }
@@ -179,8 +204,8 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
     }
 
     @SuppressWarnings("ClosingStandardOutputStreams") // the filter only flushes the stream
-    private static void showErrors(Process process) {
-        try (OutputStream err = new TerminalFilter(System.err, TerminalFilter.Mode.TEXT)) {
+    private static void showErrors(Process process, TerminalFilter.Mode mode) {
+        try (OutputStream err = new TerminalFilter(System.err, mode)) {
             process.getErrorStream().transferTo(err);
         } catch (IOException ended) {
             LOG.debug("the errors of ssh have ended: {}", ended.getMessage());
@@ -205,6 +230,7 @@ public record Ssh(String machine, String destination, Map<String, String> enviro
         List<String> asRoot = new ArrayList<>(List.of("sh", "-c", AS_ROOT, "sh"));
         asRoot.addAll(command);
         List<String> arguments = new ArrayList<>(OPTIONS);
+        arguments.addAll(sharing);
         arguments.addAll(terminal ? List.of("-t", "-o", "LogLevel=ERROR") : List.of("-T"));
         arguments.addAll(List.of("--", destination, ShellQuoting.line(asRoot)));
         return ssh(arguments);

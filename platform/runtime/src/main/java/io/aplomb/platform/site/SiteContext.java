@@ -5,6 +5,7 @@ import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.LocalSession;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.plan.RunValue;
@@ -37,7 +38,7 @@ record SiteContext(ClusterNode node, DaemonContext daemon, Sites sites) {
     /** Like {@link #cluster()}, for a change that somebody has made at the other site. */
     Cluster cluster(String author) {
         Map<String, String> environment = new HashMap<>(System.getenv());
-        environment.put(DaemonCluster.AUTHOR, author);
+        environment.put(LocalSession.AUTHOR, author);
         return new DaemonCluster(environment, LOG::info);
     }
 

@@ -2,10 +2,12 @@ package io.aplomb.platform.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.testkit.Executables;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,30 @@ class SshTest {
             printf 'Welcome\\nHave a nice day! '
             exec sh -c "$3"
             """;
+
+    @Test
+    void connections_areShared_unlessTheUserHasConfiguredThat(@TempDir Path directory)
+            throws Exception {
+        String ssh =
+                """
+                #!/bin/sh
+                [ "$1" = -G ] || exec echo "$@"
+                echo "hostname $2"
+                [ "$2" != 192.0.2.3 ] || echo 'controlpath /own'
+                """;
+        Executables.make(Files.writeString(directory.resolve("ssh"), ssh));
+        List<String> sockets = new ArrayList<>();
+        for (String address : List.of("192.0.2.1", "192.0.2.1", "192.0.2.2", "192.0.2.3")) {
+            String arguments =
+                    Ssh.to("n", IpAddress.parse(address), Map.of("PATH", directory.toString()))
+                            .output(List.of("true"), Ssh.Input.NONE);
+            sockets.add(arguments.replaceAll("(?s).*ControlPath=(\\S+).*|.+", "$1"));
+        }
+
+        assertThat(sockets.get(0)).startsWith("/tmp/").isEqualTo(sockets.get(1));
+        assertThat(sockets.get(2)).startsWith("/tmp/").isNotEqualTo(sockets.get(0));
+        assertThat(sockets.get(3)).isEmpty();
+    }
 
     @Test
     void output_ofAnAccountThatPrintsAGreeting_hasOnlyThatOfTheCommand(@TempDir Path directory)
