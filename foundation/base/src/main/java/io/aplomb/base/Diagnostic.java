@@ -22,6 +22,9 @@ public record Diagnostic(
     /** Maximum length of an excerpt. A longer line is truncated around the column. */
     private static final int MAX_EXCERPT_CHARS = 160;
 
+    /** The part of a line that is searched for an invisible character. */
+    private static final int MAX_SEARCHED_CHARS = 4096;
+
     public Diagnostic {
         Check.argument(width >= 0, "width is negative");
     }
@@ -71,6 +74,13 @@ public record Diagnostic(
         out.append(position).append(": ").append(severity.label()).append(": ").append(message);
         if (sourceLine != null && position.column() > 0) {
             appendExcerpt(out, sourceLine);
+        }
+        if (sourceLine != null && severity == Severity.ERROR) {
+            // A line can have megabytes, and a thousand errors.
+            String start =
+                    sourceLine.substring(0, Math.min(sourceLine.length(), MAX_SEARCHED_CHARS));
+            InvisibleCharacters.firstIn(start)
+                    .ifPresent(found -> out.append("\n  this line has ").append(found));
         }
         if (suggestion != null) {
             out.append("\n  ").append(suggestion);

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** Splits a line into arguments as a shell does, honouring quotes and backslashes. */
 public final class ShellTokenizer {
+    /** The spaces of other scripts, such as U+3000, are ordinary characters for a shell. */
+    private static final String BLANKS = " \t\r\n";
+
     private ShellTokenizer() {}
 
     /** Returns the arguments of a line. An unclosed quote extends to the end of the line. */
@@ -15,8 +18,7 @@ public final class ShellTokenizer {
         char quote = 0;
         for (int i = 0; i < line.length(); i++) {
             char c = line.charAt(i);
-            boolean escapes = c == '\\' && quote != '\'' && i + 1 < line.length();
-            if (escapes) {
+            if (c == '\\' && i + 1 < line.length() && isEscaped(line.charAt(i + 1), quote)) {
                 token.append(line.charAt(++i));
                 inToken = true;
             } else if (quote != 0 && c == quote) {
@@ -24,7 +26,7 @@ public final class ShellTokenizer {
             } else if (quote == 0 && (c == '"' || c == '\'')) {
                 quote = c;
                 inToken = true;
-            } else if (quote == 0 && Character.isWhitespace(c)) {
+            } else if (quote == 0 && BLANKS.indexOf(c) >= 0) {
                 if (inToken) {
                     tokens.add(token.toString());
                 }
@@ -39,5 +41,12 @@ public final class ShellTokenizer {
             tokens.add(token.toString());
         }
         return tokens;
+    }
+
+    /**
+     * Returns whether a backslash quotes the next character (POSIX, Shell Command Language, 2.2).
+     */
+    private static boolean isEscaped(char next, char quote) {
+        return quote == 0 || (quote == '"' && "$`\"\\".indexOf(next) >= 0);
     }
 }

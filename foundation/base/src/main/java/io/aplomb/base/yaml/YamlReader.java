@@ -1,6 +1,7 @@
 package io.aplomb.base.yaml;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.InvisibleCharacters;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.Suggestions;
 import java.util.ArrayList;
@@ -9,8 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -19,12 +23,16 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
  * Typed access to a YAML document. Errors are recorded with their position, and parsing continues.
  * Not thread-safe.
  */
 public final class YamlReader {
+    /** The size of a file. One with 100 applications and 2,000 host names has a tenth of it. */
+    public static final int MAX_BYTES = 1 << 20;
+
     private final String file;
     private final Diagnostics findings;
 
@@ -35,9 +43,18 @@ public final class YamlReader {
 
     /** Returns the root node; empty if the text is empty or not valid YAML. */
     public Optional<Node> parse(String text) {
-        findings.source(file, text.lines().toList());
-        LoadSettings settings = LoadSettings.builder().setLabel(file).build();
+        List<String> lines = text.lines().toList();
+        findings.source(file, lines);
+        // DocumentCheck limits what the aliases stand for, so their number does not matter.
+        LoadSettings settings =
+                LoadSettings.builder()
+                        .setLabel(file)
+                        .setMaxAliasesForCollections(Integer.MAX_VALUE)
+                        .build();
         try {
+            if (!hasValidCharacters(text) || !isAcceptable(new Parse(settings).parseString(text))) {
+                return Optional.empty();
+            }
             Optional<Node> root = new Compose(settings).composeString(text);
             if (root.isEmpty()) {
                 findings.error(SourcePosition.ofFile(file), 0, "the file is empty");
@@ -49,12 +66,52 @@ public final class YamlReader {
                     position(mark),
                     0,
                     "not YAML: " + invalid.getProblem(),
-                    "check the indentation, the brackets and the quotes, here and in the lines before");
+                    syntaxAdvice(lines, position(mark).line()));
             return Optional.empty();
         } catch (YamlEngineException invalid) {
             findings.error(SourcePosition.ofFile(file), 0, "not YAML: " + invalid.getMessage());
             return Optional.empty();
         }
+    }
+
+    /** The library reports such a character without its line. */
+    private boolean hasValidCharacters(String text) {
+        OptionalInt invalid =
+                text.codePoints().filter(each -> !StreamReader.isPrintable(each)).findFirst();
+        if (invalid.isPresent()) {
+            int index = text.indexOf(invalid.getAsInt());
+            List<String> before = text.substring(0, index + 1).lines().toList();
+            findings.error(
+                    new SourcePosition(file, before.size(), before.getLast().length()),
+                    1,
+                    "not YAML: it has the character "
+                            + InvisibleCharacters.name(invalid.getAsInt()),
+                    "remove it, and save the file as UTF-8");
+        }
+        return invalid.isEmpty();
+    }
+
+    private boolean isAcceptable(Iterable<Event> events) {
+        DocumentCheck check = new DocumentCheck();
+        for (Event event : events) {
+            Optional<String> problem = check.problem(event);
+            if (problem.isPresent()) {
+                findings.error(position(event.getStartMark()), 1, problem.get());
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** A character that is no space for YAML often causes an error only in the next line. */
+    private static String syntaxAdvice(List<String> lines, int line) {
+        String advice =
+                "check the indentation, the brackets and the quotes, here and in the lines before";
+        return line < 2 || line - 2 >= lines.size()
+                ? advice
+                : InvisibleCharacters.firstIn(lines.get(line - 2))
+                        .map(found -> "line %d has %s".formatted(line - 1, found))
+                        .orElse(advice);
     }
 
     private SourcePosition position(Optional<Mark> mark) {
@@ -90,6 +147,19 @@ public final class YamlReader {
         public String name() {
             return key.getValue();
         }
+    }
+
+    /** Returns whether an entry is only a key, as is {@code b} in <code>{list: a,b}</code>. */
+    public boolean lacksColon(Entry entry) {
+        return entry.value() instanceof ScalarNode value
+                && value.isPlain()
+                && value.getValue().isEmpty()
+                && value.getStartMark()
+                        .filter(
+                                mark ->
+                                        mark.getPointer() > 0
+                                                && mark.getBuffer()[mark.getPointer() - 1] != ':')
+                        .isPresent();
     }
 
     /** Returns the entries of a mapping in order, reporting duplicate keys. */
