@@ -21,7 +21,6 @@ import io.aplomb.sites.node.SiteStore;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.node.CatalogStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,8 +31,6 @@ import java.util.Optional;
 
 /** The command {@code aplomb secret}. No subcommand takes a value as an argument or prints one. */
 final class SecretCommands {
-    /** Enough for a private key; a value must fit into an agent's environment. */
-    private static final int MAX_CHARS = 16 << 10;
 
     private final Path state;
 
@@ -127,17 +124,15 @@ final class SecretCommands {
 
     private static String value(Caller caller, String name) throws IOException, CommandFailure {
         Optional<String> typed = caller.ask("Value of %s: ".formatted(name), true);
-        String value =
-                typed.isPresent()
-                        ? typed.get()
-                        : new String(caller.readFile("-"), StandardCharsets.UTF_8)
-                                // A key file needs its last line break.
-                                .replaceFirst("\\A(.*)\r?\n\\z", "$1");
-        if (value.isEmpty() || value.length() > MAX_CHARS || value.indexOf('\0') >= 0) {
-            throw CommandFailure.because(
-                    "a secret is a text of 1 to %d characters".formatted(MAX_CHARS));
+        if (typed.isPresent()) {
+            return SecretValue.typed(typed.get());
         }
-        return value;
+        try {
+            return SecretValue.of(caller.readFile("-"));
+        } catch (IOException unreadable) {
+            throw CommandFailure.because(
+                    "cannot read the value: " + unreadable.getMessage(), SecretValue.LIMIT);
+        }
     }
 
     private static int list(ToolCall call) throws CommandFailure, InterruptedException {

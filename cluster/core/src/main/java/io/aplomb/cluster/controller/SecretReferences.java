@@ -1,18 +1,44 @@
 package io.aplomb.cluster.controller;
 
 import io.aplomb.cluster.model.Element;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The syntax {@code {secret:NAME}}, by which a configured value refers to a secret. Pure. */
+/**
+ * The syntax {@code {secret:NAME}}, by which a configured value refers to a secret. The form {@code
+ * {secret:NAME:url}} stands for the percent-encoded value. Pure.
+ */
 public final class SecretReferences {
     private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}";
     private static final String PREFIX = "{secret:";
+    private static final String URL = ":url";
     private static final Pattern REFERENCE =
-            Pattern.compile(Pattern.quote(PREFIX) + '(' + NAME + ")\\}");
+            Pattern.compile(Pattern.quote(PREFIX) + '(' + NAME + ")(" + URL + ")?\\}");
+
+    /**
+     * One reference.
+     *
+     * @param inUrl whether it stands for the percent-encoded value
+     */
+    public record Reference(String name, boolean inUrl) {
+        /** Returns the reference as it is written. */
+        public String text() {
+            return PREFIX + name + (inUrl ? URL : "") + '}';
+        }
+
+        /** Returns what it stands for, given the secret's value. */
+        public String expansion(String value) {
+            // Only a query reads '+' as a space.
+            return inUrl
+                    ? URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20")
+                    : value;
+        }
+    }
 
     private SecretReferences() {}
 
@@ -23,7 +49,12 @@ public final class SecretReferences {
 
     /** Returns the reference to a secret. */
     public static String to(String name) {
-        return PREFIX + name + '}';
+        return new Reference(name, false).text();
+    }
+
+    /** Returns the reference to a secret that is a part of a URL. */
+    public static String inUrl(String name) {
+        return new Reference(name, true).text();
     }
 
     /** Returns the names of the secrets that a value refers to. */
@@ -33,27 +64,31 @@ public final class SecretReferences {
         return names;
     }
 
-    /** Replaces each reference by the function's result for the secret's name. */
-    public static String replace(String value, UnaryOperator<String> values) {
+    /** Replaces each reference by the function's result for it. */
+    public static String replace(String value, Function<Reference, String> values) {
         return REFERENCE
                 .matcher(value)
-                .replaceAll(match -> Matcher.quoteReplacement(values.apply(match.group(1))));
+                .replaceAll(
+                        match ->
+                                Matcher.quoteReplacement(
+                                        values.apply(
+                                                new Reference(
+                                                        match.group(1), match.group(2) != null))));
     }
 
     /** Returns the ids of the resources, alerts and recipients that refer to a secret. */
     public static Set<String> users(Element configuration, String name) {
         Set<String> users = new TreeSet<>();
-        addUsers(configuration, to(name), "", users);
+        addUsers(configuration, name, "", users);
         return users;
     }
 
-    private static void addUsers(
-            Element element, String reference, String parent, Set<String> users) {
+    private static void addUsers(Element element, String name, String parent, Set<String> users) {
         boolean part = element.is("nvpair") || element.name().endsWith("_attributes");
         String owner = part && !parent.isEmpty() ? parent : element.id();
-        if (element.attribute("value", "").contains(reference)) {
+        if (in(element.attribute("value", "")).contains(name)) {
             users.add(owner);
         }
-        element.children().forEach(child -> addUsers(child, reference, owner, users));
+        element.children().forEach(child -> addUsers(child, name, owner, users));
     }
 }

@@ -27,11 +27,17 @@ final class AddressMove {
         environment.put("HOME", System.getProperty("user.home"));
         environment.put("ADDRESS", context.call().parameter("ip", ""));
         environment.put("MACHINE", context.paths().node());
-        for (String name : SecretReferences.in(script)) {
-            String reference = SecretReferences.to(name);
-            String variable = "APLOMB_SECRET_" + environment.size();
-            environment.put(variable, context.reveal(reference));
-            script = script.replace(reference, "${" + variable + "}");
+        Map<String, String> references = new HashMap<>();
+        script =
+                SecretReferences.replace(
+                        script,
+                        reference -> {
+                            String variable = "APLOMB_SECRET_" + references.size();
+                            references.put(variable, reference.text());
+                            return "${" + variable + "}";
+                        });
+        for (Map.Entry<String, String> each : references.entrySet()) {
+            environment.put(each.getKey(), context.reveal(each.getValue()));
         }
         AgentResult result =
                 context.run(

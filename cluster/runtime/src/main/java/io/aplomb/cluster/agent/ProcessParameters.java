@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.ArgumentLimit;
 import io.aplomb.base.ShellTokenizer;
 import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.host.account.SystemAccount;
@@ -74,7 +75,13 @@ record ProcessParameters(
             throws InvalidParameterException {
         Map<String, String> revealed = new LinkedHashMap<>();
         for (Map.Entry<String, String> each : environment.entrySet()) {
-            revealed.put(each.getKey(), AgentContext.reveal(secrets, each.getValue()));
+            String value = AgentContext.reveal(secrets, each.getValue());
+            if (!ArgumentLimit.admits(each.getKey() + "=" + value)) {
+                throw new InvalidParameterException(
+                        "environment: %s has more than the %d bytes that a program can get"
+                                .formatted(each.getKey(), ArgumentLimit.MAX_BYTES));
+            }
+            revealed.put(each.getKey(), value);
         }
         return revealed;
     }

@@ -44,16 +44,19 @@ public final class SecretExpansion {
         return expanded;
     }
 
-    private String value(String name) {
+    private String value(SecretReferences.Reference reference) {
+        String name = reference.name();
         try {
             String value = source.value(name);
+            String expansion = reference.expansion(value);
             names.put(value, name);
+            names.put(expansion, name);
             // A log puts a prefix before each line of a value.
             value.lines()
                     .map(String::strip)
                     .filter(line -> line.length() >= MIN_LINE_CHARS)
                     .forEach(line -> names.putIfAbsent(line, name));
-            return value;
+            return expansion;
         } catch (IOException missing) {
             failure = String.valueOf(missing.getMessage());
             return "";

@@ -11,6 +11,9 @@ import java.util.Optional;
  * <p>Not thread-safe.
  */
 public interface Caller {
+    /** The size of a file that {@link #readFile} returns, which is that of one message. */
+    int MAX_FILE_BYTES = Frame.MAX_BYTES;
+
     /** Returns the command line and its environment. An operation has no arguments. */
     AdminRequest request();
 

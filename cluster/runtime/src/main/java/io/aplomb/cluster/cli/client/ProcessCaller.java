@@ -48,13 +48,21 @@ final class ProcessCaller implements Caller {
     @Override
     public byte[] readFile(String path) throws IOException {
         if (path.equals("-")) {
-            return in.readAllBytes();
+            return limited(in);
         }
-        try {
-            return Files.readAllBytes(Path.of(path));
+        try (InputStream file = Files.newInputStream(Path.of(path))) {
+            return limited(file);
         } catch (FileSystemException refused) {
             throw new IOException(reason(refused), refused);
         }
+    }
+
+    private static byte[] limited(InputStream input) throws IOException {
+        byte[] bytes = input.readNBytes(MAX_FILE_BYTES + 1);
+        if (bytes.length > MAX_FILE_BYTES) {
+            throw new IOException("larger than the limit of " + MAX_FILE_BYTES + " bytes");
+        }
+        return bytes;
     }
 
     @Override
