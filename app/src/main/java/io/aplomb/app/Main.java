@@ -72,7 +72,17 @@ public final class Main {
         int command = CommandLineProgram.commandIndex(arguments);
         boolean exact = command >= 0 && UNFILTERED.contains(arguments[command]);
         PrintStream out = exact ? System.out : filtered(FileDescriptor.out, System.out);
-        return run(arguments, System.getenv(), out, filtered(FileDescriptor.err, System.err));
+        PrintStream err = filtered(FileDescriptor.err, System.err);
+        try {
+            return run(arguments, System.getenv(), out, err);
+        } catch (OutOfMemoryError exhausted) {
+            // The memory that a configuration needs does not follow from its size. It is free again
+            // here.
+            err.printf(
+                    "Error: out of memory (%s); the limit of the heap is %d MB%n  for a larger configuration, add -XmxSIZE to APLOMB_JAVA_OPTS%n",
+                    exhausted.getMessage(), Runtime.getRuntime().maxMemory() >> 20);
+            return 1;
+        }
     }
 
     /**

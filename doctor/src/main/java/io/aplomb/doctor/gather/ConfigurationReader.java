@@ -22,6 +22,7 @@ import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.doctor.facts.ProxyFile.Language;
 import io.aplomb.doctor.facts.RouterFile;
 import io.aplomb.host.file.NamedFiles;
+import io.aplomb.host.file.TextFile;
 import io.aplomb.vip.cli.KeepalivedDisk;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
@@ -174,7 +175,10 @@ public final class ConfigurationReader {
         List<AuxiliaryFile> auxiliary = new ArrayList<>();
         for (Path path : paths) {
             String name = path.toString();
-            String text = Files.readString(path, StandardCharsets.ISO_8859_1);
+            String text =
+                    new String(
+                            TextFile.bytes(path, NamedFiles.MAX_BYTES),
+                            StandardCharsets.ISO_8859_1);
             Optional<FileCheck> check =
                     checks.stream().filter(each -> each.recognizes(text)).findFirst();
             if (check.isPresent()) {

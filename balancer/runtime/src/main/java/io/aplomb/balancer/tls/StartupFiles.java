@@ -5,6 +5,7 @@ import io.aplomb.balancer.tls.PrivilegedFileSet.Kind;
 import io.aplomb.base.Bytes;
 import io.aplomb.host.file.ConfigurationCheck;
 import io.aplomb.host.file.NamedFiles;
+import io.aplomb.host.file.TextFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -237,7 +238,8 @@ public final class StartupFiles {
         if (!Files.isReadable(file)) {
             refresh(key(file));
         }
-        return read(file, FILES, path -> Bytes.of(Files.readAllBytes(path))).toArray();
+        return read(file, FILES, path -> Bytes.of(TextFile.bytes(path, NamedFiles.MAX_BYTES)))
+                .toArray();
     }
 
     /**

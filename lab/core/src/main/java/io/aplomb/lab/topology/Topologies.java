@@ -4,6 +4,8 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.base.Suggestions;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.host.file.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +66,7 @@ public final class Topologies {
         return read(
                 nameOrPath,
                 nameOf(file),
-                Files.readString(file),
+                TextFile.read(file, YamlReader.MAX_BYTES),
                 name ->
                         Optional.of(file.resolveSibling(name).toAbsolutePath())
                                 .filter(Files::exists)

@@ -2,6 +2,8 @@ package io.aplomb.lab.cli;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.host.file.TextFile;
 import io.aplomb.lab.topology.FileSource;
 import io.aplomb.lab.topology.MachinePlan;
 import io.aplomb.lab.topology.MachinePlan.Endpoint;
@@ -59,7 +61,7 @@ public final class PlatformTopology {
     static boolean isPlatformFile(String name) throws IOException {
         return !Topologies.SHIPPED.contains(name)
                 && Files.isRegularFile(Path.of(name))
-                && PLATFORM_KEY.matcher(Files.readString(Path.of(name))).find();
+                && PLATFORM_KEY.matcher(TextFile.read(Path.of(name), YamlReader.MAX_BYTES)).find();
     }
 
     /** Loads the topology that an argument of {@code lab up} stands for. */

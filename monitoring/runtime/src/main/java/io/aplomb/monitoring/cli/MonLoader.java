@@ -2,13 +2,14 @@ package io.aplomb.monitoring.cli;
 
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Severity;
+import io.aplomb.host.file.NamedFiles;
+import io.aplomb.host.file.TextFile;
 import io.aplomb.monitoring.cli.MonOptions.UsageException;
 import io.aplomb.monitoring.model.MonitorConfig;
 import io.aplomb.monitoring.mon.MonFile;
 import io.aplomb.monitoring.node.MonitorNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class MonLoader {
      * @throws IOException if the file cannot be read
      */
     Loaded load() throws IOException, UsageException {
-        return load(Files.readAllBytes(file));
+        return load(TextFile.bytes(file, NamedFiles.MAX_BYTES));
     }
 
     /** Loads the given content as if it were in the file. */

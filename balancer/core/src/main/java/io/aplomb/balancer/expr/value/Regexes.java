@@ -39,6 +39,11 @@ public final class Regexes {
         return new CompiledRegex(regex, ignoreCase, FAILING_REQUESTS.isBound(), PCRE);
     }
 
+    /** Returns whether this computer has PCRE2, without which lookarounds do not compile. */
+    public static boolean hasPcre() {
+        return PCRE != null;
+    }
+
     /**
      * Runs a compilation whose expressions fail the request when they reach the match limit, as in
      * nginx. See {@link #takeRequestFailure}.
