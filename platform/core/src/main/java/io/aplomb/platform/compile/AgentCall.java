@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
@@ -86,7 +87,9 @@ record AgentCall(
                                     Map.of()));
             case Program.Service it -> List.of("service:" + it.unit());
             case Program.Agent it ->
-                    arguments(it.name(), expanded(it.parameters(), variables(it.files())));
+                    arguments(
+                            it.name(),
+                            VariableReferences.expanded(it.parameters(), variables(it.files())));
         };
     }
 
@@ -213,7 +216,7 @@ record AgentCall(
         parameters.put(
                 "environment",
                 assignments(
-                        expanded(
+                        VariableReferences.expanded(
                                 Map.of(
                                         FileServerText.VARIABLE,
                                         FileServerText.of(served, endpoint, application)),
@@ -249,7 +252,7 @@ record AgentCall(
                 new AgentCall(platform, files, application).variables(Optional.empty());
         Map<String, String> own =
                 application.program() instanceof Program.WithCommands program
-                        ? expanded(program.environment(), common)
+                        ? VariableReferences.partlyExpanded(program.environment(), common)
                         : Map.of();
         common.remove("PORT");
         return new Builds(application, files, path, common, own);
@@ -279,7 +282,7 @@ record AgentCall(
                 .dependencies()
                 .ifPresent(installed -> places.put("DEPENDENCIES", installed.directory()));
         Map<String, String> environment = new TreeMap<>(places);
-        environment.putAll(expanded(variables, places));
+        environment.putAll(VariableReferences.expanded(variables, places));
         Map<String, String> parameters = supporting("build", script);
         parameters.put("environment", assignments(environment));
         parameters.put("directory", result.directory());
@@ -322,7 +325,7 @@ record AgentCall(
 
     private Map<String, String> launch(Map<String, String> own, Optional<String> release) {
         Map<String, String> environment = variables(release);
-        environment.putAll(expanded(own, environment));
+        environment.putAll(VariableReferences.expanded(own, environment));
         Map<String, String> parameters = limits();
         parameters.putAll(
                 Map.of(
@@ -402,18 +405,20 @@ record AgentCall(
     }
 
     private static void addValkey(Map<String, String> variables, Valkey valkey) {
-        String password = "{secret:%s}".formatted(valkey.secret());
+
         variables.put("REDIS_HOST", "127.0.0.1");
         variables.put("REDIS_PORT", Integer.toString(valkey.localPort()));
-        variables.put("REDIS_PASSWORD", password);
+        variables.put("REDIS_PASSWORD", SecretReferences.to(valkey.secret()));
         variables.put(
                 "REDIS_URL",
-                "redis://default:%s@127.0.0.1:%d".formatted(password, valkey.localPort()));
+                "redis://default:%s@127.0.0.1:%d"
+                        .formatted(SecretReferences.inUrl(valkey.secret()), valkey.localPort()));
     }
 
     private void addDatabase(Map<String, String> variables, String name) {
         Database database = platform.database().orElseThrow();
-        String password = "{secret:%s}".formatted(database.secret(name));
+        String password = SecretReferences.to(database.secret(name));
+        String encoded = SecretReferences.inUrl(database.secret(name));
         variables.put("DATABASE_HOST", "127.0.0.1");
         variables.put("DATABASE_PORT", Integer.toString(Database.LOCAL_PORT));
         variables.put("DATABASE_NAME", name);
@@ -424,25 +429,17 @@ record AgentCall(
                         .formatted(
                                 database.engine().isPostgresql() ? "postgresql" : "mysql",
                                 name,
-                                password,
+                                encoded,
                                 Database.LOCAL_PORT);
         variables.put("DATABASE_URL", server + name);
         for (String further : application.furtherDatabases()) {
             variables.put(application.urlVariable(further), server + further);
         }
+        // MariaDB Connector/J does not decode the parameters of a URL.
+        String parameter = database.scheme().equals("mariadb") ? password : encoded;
         variables.put(
                 "DATABASE_JDBC_URL",
                 "jdbc:%s://127.0.0.1:%d/%s?user=%s&password=%s"
-                        .formatted(database.scheme(), Database.LOCAL_PORT, name, name, password));
-    }
-
-    /** Replaces {@code ${NAME}} in the values. Other names stay as they are. */
-    private static Map<String, String> expanded(
-            Map<String, String> values, Map<String, String> variables) {
-        Map<String, String> result = new TreeMap<>(values);
-        variables.forEach(
-                (name, value) ->
-                        result.replaceAll((_, text) -> text.replace("${" + name + "}", value)));
-        return result;
+                        .formatted(database.scheme(), Database.LOCAL_PORT, name, name, parameter));
     }
 }

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The generator of the haproxy.cfg of a platform's load balancers. */
+/**
+ * The generator of the haproxy.cfg of a platform's load balancers. A line of that file has at most
+ * 64 words, so a list of the platform file becomes one line for each item.
+ */
 record BalancerText(Platform platform) {
     /** The directory in which the balancers keep their ACME files. */
     static final String ACME_DIRECTORY = "/var/lib/aplomb-acme";
@@ -227,11 +230,12 @@ record BalancerText(Platform platform) {
 
     /** A balancer that reaches no instance at all is cut off, and should get no clients. */
     private List<String> health() {
-        return List.of(
-                "monitor-uri " + Entry.HEALTH,
-                platform.applications().stream()
-                        .map(each -> "{ nbsrv(%s) eq 0 }".formatted(each.name()))
-                        .collect(Collectors.joining(" ", "monitor fail if ", "")));
+        List<String> lines = new ArrayList<>(List.of("monitor-uri " + Entry.HEALTH));
+        for (Application application : platform.applications()) {
+            lines.add("acl any.instance nbsrv(%s) gt 0".formatted(application.name()));
+        }
+        lines.add("monitor fail unless any.instance");
+        return lines;
     }
 
     private List<String> listeners(Optional<Artifact> certificate) {

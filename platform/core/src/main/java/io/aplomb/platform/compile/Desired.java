@@ -1,5 +1,6 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Backups;
@@ -61,8 +62,6 @@ public record Desired(
 
     /** The id of the constraint that says where the volume is mounted. */
     public static final String MOUNTS = Resources.MOUNTS;
-
-    private static final Pattern SECRET = Pattern.compile("\\{secret:([\\w.-]+)}");
 
     /** Compiles a platform. The result depends on nothing but the arguments. */
     public static Desired of(Platform platform, LocalFiles local) {
@@ -253,19 +252,15 @@ public record Desired(
                             platform.otherDatabases()
                                     .forEach(name -> secrets.add(database.secret(name)));
                         });
-        instances.forEach(each -> secrets.addAll(references(each.commands().toString())));
+        instances.forEach(each -> secrets.addAll(SecretReferences.in(each.commands().toString())));
         platform.valkeys().forEach(valkey -> secrets.remove(valkey.secret()));
         return secrets;
-    }
-
-    private static List<String> references(String text) {
-        return SECRET.matcher(text).results().map(found -> found.group(1)).toList();
     }
 
     /** Returns the secrets that each site has for itself: those of Valkey and of the provider. */
     public Set<String> siteSecrets() {
         Set<String> names = new TreeSet<>();
-        platform.entry().move().map(Desired::references).ifPresent(names::addAll);
+        platform.entry().move().map(SecretReferences::in).ifPresent(names::addAll);
         platform.valkeys().forEach(valkey -> names.add(valkey.secret()));
         return names;
     }
@@ -276,8 +271,8 @@ public record Desired(
      */
     public Set<String> sharedSecrets() {
         Set<String> names = new TreeSet<>(secrets);
-        names.addAll(references(platform.alerts().webhooks().toString()));
-        platform.alerts().heartbeat().ifPresent(url -> names.addAll(references(url)));
+        names.addAll(SecretReferences.in(platform.alerts().webhooks().toString()));
+        platform.alerts().heartbeat().ifPresent(url -> names.addAll(SecretReferences.in(url)));
         platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
         platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);
         return names;

@@ -38,6 +38,9 @@ record PhpText(Platform platform, Application application, Program.Php php) {
 
     private static final int DEFAULT_BODY_MIB = 256;
 
+    /** The variable that holds the web server's configuration. */
+    static final String SITE = "PHP_SITE";
+
     private static final String POOL =
             """
             [global]; error_log = /dev/null; [application]; listen = @PRIVATE@/socket; clear_env = no; \
@@ -99,8 +102,13 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                 platform.files().isPresent() ? "${FILES}" : "",
                 "PHP_GUARD",
                 platform.files().isPresent() ? GUARD : "<?php",
-                "PHP_SITE",
+                SITE,
                 site());
+    }
+
+    /** Returns a text with paths like those that the command puts into it. */
+    static String withSamplePaths(String text) {
+        return text.replace("@PRIVATE@", "/var/tmp/aplomb-php").replace("@FILES@", "/srv/files");
     }
 
     private String site() {

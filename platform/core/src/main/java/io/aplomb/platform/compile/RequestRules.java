@@ -71,9 +71,9 @@ record RequestRules(RequestPolicy policy) {
             lines.add("http-request deny if restricted-%d !allowed-%1$d".formatted(number));
         }
         for (String path : policy.redirectedPaths()) {
-            String target = Objects.requireNonNull(policy.redirects().get(path));
-            String withQuery = target + (target.contains("?") ? "&" : "?") + "%[query]";
-            lines.add(redirect(path, withQuery) + " { query -m found }");
+            // A location is a log format.
+            String target = Objects.requireNonNull(policy.redirects().get(path)).replace("%", "%%");
+            lines.add(redirect(path, withQuery(target)) + " { query -m found }");
             lines.add(redirect(path, target));
         }
         lines.addAll(headers());
@@ -129,9 +129,18 @@ record RequestRules(RequestPolicy policy) {
         return policy.compress() ? COMPRESSION : List.of();
     }
 
+    /** The request's query follows that of the target, and precedes its fragment. */
+    private static String withQuery(String target) {
+        String base = target.replaceFirst("#.*", "");
+        return base
+                + (base.contains("?") ? "&" : "?")
+                + "%[query]"
+                + target.substring(base.length());
+    }
+
     private static String redirect(String path, String location) {
         return "http-request redirect location %s code 301 if { path %s }"
-                .formatted(location, path);
+                .formatted(ShellQuoting.quoted(location), path);
     }
 
     private static List<String> pathAcl(String name, String pattern) {

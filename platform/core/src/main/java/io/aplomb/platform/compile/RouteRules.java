@@ -61,14 +61,14 @@ record RouteRules(List<Application> applications) {
         ordered.forEach(application -> lines.addAll(acls(application)));
         List<String> conditions = ordered.stream().map(RouteRules::condition).toList();
         if (!conditions.contains("")) {
-            lines.add("http-request return status 404 unless " + String.join(" || ", conditions));
+            lines.addAll(notFound(conditions));
         }
         for (Route route : routes) {
             String name = route.application().name();
             route.application()
                     .deployment()
                     .staticFiles()
-                    .ifPresent(served -> lines.add(staticRoute(route, served)));
+                    .ifPresent(_ -> lines.add(staticRoute(route)));
             lines.add(
                     route.condition().isEmpty()
                             ? "default_backend " + name
@@ -89,11 +89,20 @@ record RouteRules(List<Application> applications) {
         return lines;
     }
 
-    private static String staticRoute(Route route, Deployment.StaticFiles served) {
-        String paths =
-                " { path_beg %s/ }".formatted(String.join("/ ", served.directories().keySet()));
+    /** Returns the rules that answer a request which meets none of the applications' conditions. */
+    private static List<String> notFound(List<String> conditions) {
+        List<String> lines = new ArrayList<>(List.of("acl any.route var(txn.routed) -m found"));
+        for (String condition : conditions) {
+            lines.add("http-request set-var(txn.routed) int(1) if !any.route " + condition);
+        }
+        lines.add("http-request return status 404 unless any.route");
+        return lines;
+    }
+
+    private static String staticRoute(Route route) {
+        String name = route.application().name();
         return "use_backend %s.static if %s"
-                .formatted(route.application().name(), (route.condition() + paths).strip());
+                .formatted(name, "%s %s-static".formatted(route.condition(), name).strip());
     }
 
     private static Stream<Route> routesOf(Application application) {
@@ -128,6 +137,12 @@ record RouteRules(List<Application> applications) {
             lines.add("acl %s-path path %s".formatted(application.name(), routing.path()));
             lines.add(
                     "acl %s-path path_beg %s/ %2$s;".formatted(application.name(), routing.path()));
+        }
+        for (Deployment.StaticFiles served :
+                application.deployment().staticFiles().stream().toList()) {
+            for (String path : served.directories().keySet()) {
+                lines.add("acl %s-static path_beg %s/".formatted(application.name(), path));
+            }
         }
         return lines;
     }

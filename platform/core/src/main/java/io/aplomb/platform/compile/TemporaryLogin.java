@@ -2,7 +2,9 @@ package io.aplomb.platform.compile;
 
 import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.databases.model.OwnedDatabase;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,8 +27,8 @@ public record TemporaryLogin(OwnedDatabase database) {
 
     /** Returns whether a definition has the owner's password, or the previous one. */
     public boolean concerns(Definition definition) {
-        String variables = variables(definition);
-        return variables.contains(password()) || variables.contains(previousPassword());
+        Set<String> secrets = SecretReferences.in(variables(definition));
+        return secrets.contains(database.secret()) || secrets.contains(database.previousSecret());
     }
 
     /** Returns a definition with the temporary login. It may have that already. */
@@ -40,32 +42,41 @@ public record TemporaryLogin(OwnedDatabase database) {
     private String switched(String assignment) {
         String owner = Pattern.quote(database.user());
         String user = database.temporaryUser();
-        if (!assignment.contains(password())) {
+        if (!SecretReferences.in(assignment).contains(database.secret())) {
             return assignment.replaceFirst("^(" + USER_VARIABLE + "=)" + owner + "$", "$1" + user);
         }
-        return assignment
-                .replace("//" + database.user() + ":" + password(), "//" + user + ":" + password())
-                .replaceAll("(?i:\\b(user(?:name)?=))" + owner + "(?![\\w@.-])", "$1" + user)
-                .replace(password(), previousPassword());
+        String switched = assignment;
+        for (String password :
+                List.of(
+                        SecretReferences.to(database.secret()),
+                        SecretReferences.inUrl(database.secret()))) {
+            switched =
+                    switched.replace(
+                            "//" + database.user() + ":" + password, "//" + user + ":" + password);
+        }
+        return renamed(
+                switched.replaceAll(
+                        "(?i:\\b(user(?:name)?=))" + owner + "(?![\\w@.-])", "$1" + user),
+                database.secret(),
+                database.previousSecret());
     }
 
     /** Returns the definition that {@link #addedTo} was given. */
     public Definition removedFrom(Definition definition) {
         return with(
                 definition,
-                variables(definition)
-                        .replaceAll(
-                                "\\b" + Pattern.quote(database.temporaryUser()) + "\\b",
-                                database.user())
-                        .replace(previousPassword(), password()));
+                renamed(
+                        variables(definition)
+                                .replaceAll(
+                                        "\\b" + Pattern.quote(database.temporaryUser()) + "\\b",
+                                        database.user()),
+                        database.previousSecret(),
+                        database.secret()));
     }
 
-    private String password() {
-        return SecretReferences.to(database.secret());
-    }
-
-    private String previousPassword() {
-        return SecretReferences.to(database.previousSecret());
+    private static String renamed(String text, String secret, String other) {
+        return text.replace(SecretReferences.to(secret), SecretReferences.to(other))
+                .replace(SecretReferences.inUrl(secret), SecretReferences.inUrl(other));
     }
 
     private static String variables(Definition definition) {

@@ -1,11 +1,14 @@
 package io.aplomb.platform.file;
 
+import io.aplomb.base.InvisibleCharacters;
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +48,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                     "the command is not run by a shell, so it cannot begin with a variable",
                     "move the variable to 'environment', or put 'env' before it");
         }
+        checkCommands();
         List<String> on = machines.nodes(value, "on");
         for (Value spare : value.items("spare")) {
             if (!on.contains(spare.text())) {
@@ -76,6 +80,35 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
                 value.count("start-timeout", 120),
                 value.count("stop-timeout", 45),
                 new DeploymentReader(yaml, value).read(port));
+    }
+
+    /** Reports the command lines with which no program could start. */
+    private void checkCommands() {
+        List<Value> lines = new ArrayList<>(value.get("command").stream().toList());
+        for (String key : List.of("workers", "jobs")) {
+            for (Value section : value.children(key).values()) {
+                section.get("command").ifPresent(lines::add);
+                section.get("health").ifPresent(lines::add);
+            }
+        }
+        for (Value line : lines) {
+            InvisibleCharacters.firstIn(line.text().stripLeading().split("[ \t'\"]", 2)[0])
+                    .ifPresent(
+                            _ ->
+                                    yaml.error(
+                                            line.at(),
+                                            "the name of the program has an invisible character",
+                                            "type the line again"));
+        }
+        value.get("tomcat").flatMap(tomcat -> tomcat.get("java-options")).ifPresent(lines::add);
+        for (Value line : lines) {
+            if (!SecretReferences.in(line.text()).isEmpty()) {
+                yaml.error(
+                        line.at(),
+                        "a command line cannot have a secret, because every account can read it",
+                        "put the secret into 'environment'");
+            }
+        }
     }
 
     private void checkKeys() {

@@ -14,6 +14,9 @@ import java.util.Optional;
 record EntryReader(YamlReader yaml, Value value) {
     private static final String LETS_ENCRYPT = "https://acme-v02.api.letsencrypt.org/directory";
 
+    /** The names that Let's Encrypt puts into one certificate. */
+    private static final int MAX_CERTIFICATE_NAMES = 100;
+
     /**
      * Returns the entry of a site.
      *
@@ -188,6 +191,13 @@ record EntryReader(YamlReader yaml, Value value) {
                     tls.at(),
                     "'acme' cannot order a certificate for a wildcard",
                     "list the names in 'domains', or use your own 'certificate'");
+        }
+        if (tls.has("acme") && !tls.has("directory") && domains.size() > MAX_CERTIFICATE_NAMES) {
+            yaml.error(
+                    tls.at(),
+                    "the certificate would have %d names; the limit of Let's Encrypt is %d"
+                            .formatted(domains.size(), MAX_CERTIFICATE_NAMES),
+                    "list fewer in 'domains', or use your own 'certificate'");
         }
         if (tls.has("certificate") == tls.has("acme") || (tls.has("acme") && !named)) {
             yaml.error(

@@ -18,6 +18,9 @@ import java.util.List;
  * generated configurations.
  */
 final class Grammar {
+    /** The longest name that the DNS allows (RFC 1035 section 2.3.4). */
+    private static final int HOST_BYTES = 253;
+
     private static final Text NAME =
             new Text(
                     "[a-z][a-z0-9-]{0,23}",
@@ -25,7 +28,10 @@ final class Grammar {
     private static final Text MACHINE =
             new Text("[A-Za-z0-9][A-Za-z0-9.-]{0,62}", "a host name, as uname -n prints it");
     private static final Text HOST =
-            new Text("[A-Za-z0-9][A-Za-z0-9.-]*", "a domain name, such as www.example.org");
+            new Text(
+                    "[A-Za-z0-9][A-Za-z0-9.-]*",
+                    "a domain name, such as www.example.org",
+                    HOST_BYTES);
     private static final Text ADDRESS = new Text("[0-9A-Fa-f:.]+", "an IP address");
     private static final Text PREFIXED_ADDRESS =
             new Text(
@@ -42,14 +48,15 @@ final class Grammar {
     private static final Text TARGET =
             new Text(
                     "/([\\w.~!$&'()*+,;=:@/?-]|%[0-9A-Fa-f]{2}){0,500}",
-                    "a path with an optional query, such as /health?full=1; percent-encode spaces, and other characters that a URL cannot have");
+                    "a path with an optional query, such as /health?full=1; percent-encode spaces, and other characters that a URL cannot have",
+                    Text.URL_BYTES);
 
     private static final Text WORD =
             new Text("[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}", "a name without spaces");
     private static final Text VARIABLE =
             new Text("[A-Za-z_][A-Za-z0-9_]*", "letters, digits and '_'");
     private static final Text MAIL = new Text("[A-Za-z0-9_.+-]+@[A-Za-z0-9.-]+", "a mail address");
-    private static final Text LINE = new Text(".*\\S.*", "one line of text");
+    private static final Text LINE = new Text(".*\\S.*", "one line of text", Text.LINE_BYTES);
     private static final Text DATABASE_NAME =
             new Text("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'");
     private static final Count PORT = new Count(1, 65_535);
@@ -275,7 +282,8 @@ final class Grammar {
     private static final Text HOST_PATTERN =
             new Text(
                     "(\\*\\.)?" + HOST.pattern(),
-                    "a domain name, such as www.example.org or \"*.example.org\"");
+                    "a domain name, such as www.example.org or \"*.example.org\"",
+                    HOST_BYTES);
     private static final Text PATH_PATTERN =
             new Text(
                     "/[\\w.~@/-]*|(/[\\w.~@/-]*)?\\*[\\w.~@/-]*",
@@ -291,8 +299,10 @@ final class Grammar {
             new Named(
                     new Text(HOST.pattern() + "|" + PAGE.pattern(), "a domain name or a path"),
                     new Text(
-                            HOST.pattern() + "|(/|https?://)[\\w.~:@/?&=+-]*",
-                            "a domain name, a path or a URL"));
+                            HOST.pattern()
+                                    + "|(/|[A-Za-z][A-Za-z0-9+.-]*:)[\\w.~:@/?#\\[\\]!$&'()*+,;=%-]*",
+                            "a domain name, a path or a URL; percent-encode spaces, and other characters that a URL cannot have",
+                            Text.URL_BYTES));
 
     private static final Named HEADERS =
             new Named(
@@ -303,7 +313,8 @@ final class Grammar {
                                     "a field name, such as X-Frame-Options"),
                             new Text(
                                     "([!-~]([ -~]*[!-~])?)?",
-                                    "one line of ASCII text, or \"\" to remove the field")));
+                                    "one line of ASCII text, or \"\" to remove the field",
+                                    Text.LINE_BYTES)));
 
     private static final Section HEALTH =
             new Section(
@@ -595,6 +606,8 @@ final class Grammar {
                             new Count(1, 999_999_999),
                             "The KiB per second of a backup and its trial restore. Default: no limit."));
 
+    private static final Text URL = new Text("https?://\\S+", "a URL", Text.URL_BYTES);
+
     private static final Section ALERTS =
             new Section(
                     optional("mail", new Many(MAIL), "Mail addresses."),
@@ -602,13 +615,10 @@ final class Grammar {
                             "mail-server",
                             new Text("[A-Za-z0-9.-]+(:[0-9]+)?", "HOST or HOST:PORT"),
                             "The SMTP server. Default: localhost."),
-                    optional(
-                            "webhook",
-                            new Many(new Text("https?://\\S+", "a URL")),
-                            "URLs that receive each alert as JSON."),
+                    optional("webhook", new Many(URL), "URLs that receive each alert as JSON."),
                     optional(
                             "heartbeat",
-                            new Text("https?://\\S+", "a URL"),
+                            URL,
                             "A URL that is requested every minute while the platform serves."));
 
     private static final Section RECOVERY_SITE =

@@ -35,9 +35,6 @@ record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnos
     /** A longer chain is a cycle, or too hard to follow. */
     private static final int MAX_BASES = 4;
 
-    /** A map can contain itself through an alias. No valid file has nearly this depth. */
-    private static final int MAX_DEPTH = 8;
-
     /**
      * The keys with which a copy would take the place of the other platform, or write to what
      * belongs to it.
@@ -79,7 +76,11 @@ record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnos
         }
         Optional<String> baseText = bases.apply(name);
         if (baseText.isEmpty()) {
-            yaml.error(reference.get(), "cannot read the file " + name, "put it beside this one");
+            yaml.error(
+                    reference.get(),
+                    "cannot read the file " + name,
+                    "put it beside this one; it must be in UTF-8, and have at most %d bytes"
+                            .formatted(YamlReader.MAX_BYTES));
             return Optional.empty();
         }
         return read(
@@ -195,9 +196,8 @@ record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnos
 
     /** Merges maps key by key. Any other value replaces the base's, and {@code null} removes it. */
     private static Node merge(YamlReader yaml, Node base, Node own, int depth) {
-        if (!(own instanceof MappingNode map)
-                || depth == MAX_DEPTH
-                || (depth > 0 && !(base instanceof MappingNode))) {
+        if (!(own instanceof MappingNode map) || (depth > 0 && !(base instanceof MappingNode))) {
+
             return own;
         }
         Map<String, NodeTuple> merged = new LinkedHashMap<>();

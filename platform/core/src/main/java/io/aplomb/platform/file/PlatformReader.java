@@ -4,10 +4,12 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.NetworkAccess;
 import io.aplomb.platform.model.Platform;
@@ -15,6 +17,8 @@ import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.model.SiteLink;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,6 +36,18 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The reader of platform files. It reports all errors of a file at once. */
 public final class PlatformReader {
+    /**
+     * Each application has up to two of the cluster's 500 secrets, and a block of the 400 default
+     * ports.
+     */
+    private static final int MAX_APPLICATIONS = 200;
+
+    /**
+     * The instances, file servers, workers and jobs of a site. The cluster schedules all of them
+     * together.
+     */
+    private static final int MAX_PROGRAMS = 2000;
+
     private final YamlReader yaml;
     private final Value root;
     private final Predicate<String> exists;
@@ -98,7 +114,16 @@ public final class PlatformReader {
     }
 
     private static Optional<Value> root(YamlReader yaml, Node node) {
-        return new ShapeCheck(yaml).value("the platform", node, node, Grammar.FILE);
+        Optional<Value> root = new ShapeCheck(yaml).value("the platform", node, node, Grammar.FILE);
+        int applications = root.map(value -> value.children("applications").size()).orElse(0);
+        if (applications > MAX_APPLICATIONS) {
+            yaml.error(
+                    root.orElseThrow().at("applications"),
+                    "there are %d applications; the limit is %d"
+                            .formatted(applications, MAX_APPLICATIONS));
+            return Optional.empty();
+        }
+        return root;
     }
 
     private PlatformFile sites() {
@@ -142,10 +167,11 @@ public final class PlatformReader {
                                 .orElse(List.of()),
                         root.get("files").map(data::files),
                         root.get("backups").map(data::backups),
-                        root.get("alerts").map(PlatformReader::alerts).orElse(Alerts.NONE),
+                        root.get("alerts").map(this::alerts).orElse(Alerts.NONE),
                         network,
                         link);
         checkPorts(platform, machines);
+        checkPrograms(platform);
         checkSeparation(platform);
         new TcpReader(yaml, entrySection()).check(platform);
         for (Value application : root.children("applications").values()) {
@@ -258,12 +284,26 @@ public final class PlatformReader {
         }
     }
 
-    private static Alerts alerts(Value value) {
+    private Alerts alerts(Value value) {
+        value.items("webhook").forEach(this::checkUrl);
+        value.get("heartbeat").ifPresent(this::checkUrl);
         return new Alerts(
                 value.texts("mail"),
                 value.text("mail-server"),
                 value.texts("webhook"),
                 value.text("heartbeat"));
+    }
+
+    /** Reports a URL that would fail only when an alert is sent. A secret can be any part of it. */
+    private void checkUrl(Value url) {
+        try {
+            URI _ = new URI(SecretReferences.replace(url.text(), _ -> "0"));
+        } catch (URISyntaxException invalid) {
+            yaml.error(
+                    url.at(),
+                    "this is not a URL: " + invalid.getReason(),
+                    "percent-encode the characters that a URL cannot have");
+        }
     }
 
     private Optional<SiteLink> link(boolean main, SiteMachines peer) {
@@ -301,6 +341,7 @@ public final class PlatformReader {
                         network,
                         link);
         checkPorts(platform, machines);
+        checkPrograms(platform);
         return platform;
     }
 
@@ -382,6 +423,27 @@ public final class PlatformReader {
 
     private Optional<ValkeyReader> valkey() {
         return root.get("valkey").map(section -> new ValkeyReader(yaml, section));
+    }
+
+    private void checkPrograms(Platform platform) {
+        int programs = platform.applications().stream().mapToInt(PlatformReader::programs).sum();
+        if (programs > MAX_PROGRAMS) {
+            yaml.error(
+                    root.at("applications"),
+                    "%s would have %d instances, file servers, workers and jobs; the limit is %d"
+                            .formatted(platform.name(), programs, MAX_PROGRAMS));
+        }
+    }
+
+    private static int programs(Application application) {
+        int machines = application.on().size();
+        Deployment deployment = application.deployment();
+        return (application.single() ? 1 : machines * application.instances())
+                + (deployment.staticFiles().isPresent() ? machines : 0)
+                + deployment.workers().stream()
+                        .mapToInt(worker -> worker.single() ? 1 : machines * worker.count())
+                        .sum()
+                + deployment.jobs().size();
     }
 
     private void checkPorts(Platform platform, SiteMachines machines) {

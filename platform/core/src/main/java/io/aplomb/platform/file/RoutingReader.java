@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** The reader of the keys that concern an application's requests. Not thread-safe. */
@@ -32,6 +34,8 @@ record RoutingReader(YamlReader yaml, Value application) {
     private static final Pattern RESERVED_FIELD =
             Pattern.compile(
                     "(?i)connection|keep-alive|upgrade|te|trailer|transfer-encoding|content-(length|encoding|range)|set-cookie");
+
+    private static final Pattern STRAY_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
 
     Application.Routing read(String path, int port, int instances) {
         application
@@ -133,32 +137,34 @@ record RoutingReader(YamlReader yaml, Value application) {
             // The program could answer any client with a restricted page from its cache.
             exclude(application, "your own 'vcl'", "deny", "restrict", "compress");
         }
-        List<Application.Routing> all =
-                platform.applications().stream().map(Application::routing).toList();
-        application
-                .children("redirects")
-                .forEach((source, target) -> checkConflicts(source, target, all));
+
+        if (application.has("redirects")) {
+            Map<String, Integer> uses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+            Set<String> redirected = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+            for (Application each : platform.applications()) {
+                each.routing().allHosts().forEach(host -> uses.merge(host, 1, Integer::sum));
+                redirected.addAll(each.routing().policy().redirectedHosts());
+            }
+            application
+                    .children("redirects")
+                    .forEach((source, target) -> checkConflicts(source, target, uses, redirected));
+        }
     }
 
     private void exclude(Value section, String reason, String... keys) {
         new EntryReader(yaml, section).exclude(reason, keys);
     }
 
-    private void checkConflicts(String source, Value target, List<Application.Routing> all) {
-        if (all.stream()
-                        .flatMap(routing -> routing.allHosts().stream())
-                        .filter(source::equalsIgnoreCase)
-                        .count()
-                > 1) {
+    private void checkConflicts(
+            String source, Value target, Map<String, Integer> uses, Set<String> redirected) {
+        if (uses.getOrDefault(source, 0) > 1) {
             yaml.error(
                     target.at(),
                     "%s is also in a 'host' or in another redirect".formatted(source),
                     "remove one of them");
         }
-        if (application.children("redirects").containsKey(target.text().replaceFirst("\\?.*", ""))
-                || all.stream()
-                        .flatMap(routing -> routing.policy().redirectedHosts().stream())
-                        .anyMatch(target.text()::equalsIgnoreCase)) {
+        if (application.children("redirects").containsKey(target.text().replaceFirst("[?#].*", ""))
+                || redirected.contains(target.text())) {
             yaml.error(
                     target.at(),
                     "%s is itself redirected".formatted(target.text()),
@@ -168,11 +174,19 @@ record RoutingReader(YamlReader yaml, Value application) {
 
     private void checkRedirect(String source, Value target, String path) {
         boolean isPath = source.startsWith("/");
-        if (isPath != target.text().contains("/")) {
+        // A name with a port would pass for a URL with that scheme.
+        if (isPath
+                ? !target.text().matches("(?![^:/]*:\\d+(/|$)).*[:/].*")
+                : target.text().matches(".*[:/].*")) {
             yaml.error(
                     target.at(),
                     "%s cannot be redirected to %s".formatted(source, target.text()),
                     isPath ? "write a path or a URL" : "write only a domain name");
+        } else if (STRAY_PERCENT.matcher(target.text()).find()) {
+            yaml.error(
+                    target.at(),
+                    "a '%' in a URL needs two hexadecimal digits",
+                    "write %25 for the sign itself");
         }
         checkPattern(source, target, path);
     }

@@ -9,8 +9,24 @@ sealed interface Shape {
      *
      * @param pattern in the syntax that Java and ECMAScript share
      * @param expected the pattern in words
+     * @param maxBytes its length in UTF-8
      */
-    record Text(String pattern, String expected) implements Shape {}
+    record Text(String pattern, String expected, int maxBytes) implements Shape {
+        /** Enough for a name or a path. Java matches each repetition of a group by recursion. */
+        private static final int NAME_BYTES = 1024;
+
+        /**
+         * The length of a command or a variable. Linux passes 128 KiB, of which Aplomb needs some.
+         */
+        static final int LINE_BYTES = 120 << 10;
+
+        /** The length of a URL, which RFC 9110 section 4.1 recommends to support. */
+        static final int URL_BYTES = 8000;
+
+        Text(String pattern, String expected) {
+            this(pattern, expected, NAME_BYTES);
+        }
+    }
 
     /** Any scalar on one line, including a number or a boolean. */
     record Scalar() implements Shape {}

@@ -1,7 +1,9 @@
 package io.aplomb.platform.file;
 
+import io.aplomb.base.InvisibleCharacters;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.yaml.YamlReader;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
@@ -17,7 +21,20 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 /** The comparison of YAML nodes with their shapes. Not thread-safe. */
 record ShapeCheck(YamlReader yaml) {
     private static final Shape.Text SCALAR =
-            new Shape.Text(".*", "one line of text; keep a longer text in a secret");
+            new Shape.Text(
+                    ".*",
+                    "one line of text; keep a longer text in a secret",
+                    Shape.Text.LINE_BYTES);
+
+    /** The items of a list or a map. Some checks compare each with all the others. */
+    private static final int MAX_ITEMS = 5000;
+
+    private static final int MAX_SHOWN_CHARS = 100;
+
+    /** The line breaks, and what XML and therefore the cluster's configuration cannot hold. */
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile(
+                    "[\\x00-\\x08\\x0A-\\x1F\\x{85}\\x{2028}\\x{2029}\\p{Cs}\\x{FFFE}\\x{FFFF}]");
 
     /**
      * Returns what is valid of a node.
@@ -56,15 +73,59 @@ record ShapeCheck(YamlReader yaml) {
             return Optional.empty();
         }
         String text = scalar.getValue();
-        if (!valid.test(text)) {
-            String shown = text.replaceFirst("(?s)\\R.*", "...");
-            yaml.error(node, "'%s' is not valid for %s".formatted(shown, what), advice.apply(text));
+        Matcher unsupported = UNSUPPORTED.matcher(text);
+        if (unsupported.find()) {
+            int character = text.codePointAt(unsupported.start());
+            boolean isBreak = character == '\n' || character == '\r';
+            yaml.error(
+                    node,
+                    "'%s...' is not valid for %s, because it has %s"
+                            .formatted(
+                                    shown(text.substring(0, unsupported.start())),
+                                    what,
+                                    isBreak
+                                            ? "a line break"
+                                            : "the character "
+                                                    + InvisibleCharacters.name(character)),
+                    isBreak
+                            ? advice.apply(text)
+                            : "remove it; in double quotes, write a backslash twice");
+            return Optional.empty();
+        } else if (!valid.test(text)) {
+            yaml.error(
+                    node,
+                    "'%s' is not valid for %s".formatted(shown(text), what),
+                    advice.apply(text));
             return Optional.empty();
         }
         return Optional.of(new Value(node, text, List.of(), Map.of(), Set.of()));
     }
 
+    private static String shown(String text) {
+        return text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "..." : text;
+    }
+
+    private static int bytes(Node node) {
+        return node instanceof ScalarNode scalar
+                ? scalar.getValue().getBytes(StandardCharsets.UTF_8).length
+                : 0;
+    }
+
+    private boolean hasTooMany(String what, Node node, int items) {
+        if (items > MAX_ITEMS) {
+            yaml.error(node, "%s has %d items; the limit is %d".formatted(what, items, MAX_ITEMS));
+        }
+        return items > MAX_ITEMS;
+    }
+
     private Optional<Value> text(String what, Node node, Shape.Text shape) {
+        if (bytes(node) > shape.maxBytes()) {
+            yaml.error(
+                    node,
+                    "%s has %d bytes; the limit is %d"
+                            .formatted(what, bytes(node), shape.maxBytes()));
+            return Optional.empty();
+        }
         return scalar(
                 what,
                 node,
@@ -89,11 +150,15 @@ record ShapeCheck(YamlReader yaml) {
 
     private Optional<Value> many(String what, Node node, Shape.Text shape) {
         List<Node> nodes = yaml.list(node);
+        if (hasTooMany(what, node, nodes.size())) {
+            return Optional.empty();
+        }
         if (nodes.isEmpty()) {
             yaml.error(node, what + " is empty", "write " + shape.expected());
         }
         if (node instanceof ScalarNode scalar
                 && scalar.getValue().contains(",")
+                && bytes(node) <= shape.maxBytes()
                 && !scalar.getValue().matches(shape.pattern())) {
             yaml.error(
                     node,
@@ -117,7 +182,7 @@ record ShapeCheck(YamlReader yaml) {
 
     private Optional<Value> named(String what, Node key, Node node, Shape.Named shape) {
         Map<String, YamlReader.Entry> entries = yaml.entries(node, what);
-        if (!(node instanceof MappingNode)) {
+        if (!(node instanceof MappingNode) || hasTooMany(what, key, entries.size())) {
             return Optional.empty();
         }
         if (entries.isEmpty()) {
@@ -125,14 +190,24 @@ record ShapeCheck(YamlReader yaml) {
         }
         Map<String, Value> children = new LinkedHashMap<>();
         for (YamlReader.Entry entry : entries.values()) {
-            if (entry.name().contains(":") && !entry.name().matches(shape.key().pattern())) {
+            if (entry.name().contains(":")
+                    && bytes(entry.key()) <= shape.key().maxBytes()
+                    && !entry.name().matches(shape.key().pattern())) {
                 yaml.error(
                         entry.key(),
                         "'%s' is not valid for a name in %s".formatted(entry.name(), what),
                         "put a space after the colon");
                 continue;
             }
-            Optional<Value> _ = text("a name in " + what, entry.key(), shape.key());
+            if (text("a name in " + what, entry.key(), shape.key()).isEmpty()) {
+                continue;
+            } else if (yaml.lacksColon(entry)) {
+                yaml.error(
+                        entry.key(),
+                        "'%s' has no value".formatted(entry.name()),
+                        "add ': VALUE', or put quotes around a value that has a comma");
+                continue;
+            }
             child(entry, shape.value()).ifPresent(value -> children.put(entry.name(), value));
         }
         return Optional.of(new Value(key, "", List.of(), children, entries.keySet()));

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 
 /** The last platform files that have been applied to a site, the oldest first. Immutable. */
 public record Revisions(List<Revision> all) {
-    /** The number of revisions that are kept. Each has the size of its file. */
+    /**
+     * The number of revisions that are kept, if the store has room for so many copies of the file.
+     */
     private static final int KEPT = 20;
 
     /** Copies the list. */
@@ -35,8 +37,23 @@ public record Revisions(List<Revision> all) {
                 && all.getLast().lab().equals(next.lab())) {
             return this;
         }
-        return new Revisions(
+        List<Revision> kept =
                 Stream.concat(all.stream().skip(all.size() < KEPT ? 0 : 1), Stream.of(next))
+                        .toList();
+        while (kept.size() > 1 && storedBytes(kept) > StoredSize.MAX_BYTES) {
+            kept = kept.subList(1, kept.size());
+        }
+        return new Revisions(kept);
+    }
+
+    private static long storedBytes(List<Revision> revisions) {
+        return StoredSize.of(
+                revisions.stream()
+                        .flatMap(
+                                each ->
+                                        Stream.concat(
+                                                Stream.of(each.text()),
+                                                each.files().texts().values().stream()))
                         .toList());
     }
 

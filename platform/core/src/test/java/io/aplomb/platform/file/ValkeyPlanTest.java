@@ -46,7 +46,7 @@ class ValkeyPlanTest {
                     it.instance()
                                     .toString()
                                     .contains(
-                                            "redis://default:{secret:valkey-web-password}@127.0.0.1:16177")
+                                            "redis://default:{secret:valkey-web-password:url}@127.0.0.1:16177")
                             ? "URL"
                             : "no URL";
             case Step.ConfigureNetwork it ->

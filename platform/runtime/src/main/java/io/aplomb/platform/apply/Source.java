@@ -1,7 +1,9 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.yaml.YamlReader;
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.TextFile;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
@@ -68,6 +70,9 @@ public record Source(
 
     /** The directory of a bundle that has the platform file. */
     private static final String BUNDLED_FILE = "platform";
+
+    /** The size of the user's own haproxy.cfg or VCL program, which every balancer can read. */
+    private static final int MAX_CONFIGURATION_BYTES = 16 << 20;
 
     /** Copies the maps. */
     public Source {
@@ -270,7 +275,7 @@ public record Source(
         Diagnostics diagnostics = new Diagnostics();
         return PlatformReader.read(
                         file,
-                        Files.readString(path),
+                        TextFile.read(path, YamlReader.MAX_BYTES),
                         exists,
                         name -> BaseFile.text(bases.apply(name)),
                         diagnostics)
@@ -339,7 +344,11 @@ public record Source(
         return compile(isInLab() ? site.inLab(kept) : site);
     }
 
-    /** Reads the local files of a site, and compiles it. */
+    /**
+     * Reads the local files of a site, and compiles it.
+     *
+     * @throws IOException also if the machines would refuse a part of the result
+     */
     public Desired compile(Platform site) throws IOException {
         Set<Artifact> artifacts = new HashSet<>();
         for (Application application : site.applications()) {
@@ -359,7 +368,9 @@ public record Source(
         if (site.keepsFile()) {
             artifacts.add(bundleArtifact());
         }
-        return Desired.of(site, new LocalFiles(artifacts, texts(site)));
+        Desired desired = Desired.of(site, new LocalFiles(artifacts, texts(site)));
+        CompiledCheck.require(desired, parsed.text());
+        return desired;
     }
 
     /** Returns the copy of the {@link #bundle} that the backups get. */
@@ -389,7 +400,7 @@ public record Source(
                 Stream.of(site.entry().haproxy(), site.entry().vcl())
                         .flatMap(Optional::stream)
                         .toList()) {
-            texts.put(name, Files.readString(path(name)));
+            texts.put(name, TextFile.read(path(name), MAX_CONFIGURATION_BYTES));
         }
         for (Application application : site.applications()) {
             if (application.deployment().dependencies().isPresent()) {

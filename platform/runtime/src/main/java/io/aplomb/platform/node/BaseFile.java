@@ -1,5 +1,7 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.host.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +15,7 @@ public final class BaseFile {
     public static Optional<String> text(Path file) {
         try {
             return Files.isRegularFile(file)
-                    ? Optional.of(Files.readString(file))
+                    ? Optional.of(TextFile.read(file, YamlReader.MAX_BYTES))
                     : Optional.empty();
         } catch (IOException unreadable) {
             return Optional.empty();

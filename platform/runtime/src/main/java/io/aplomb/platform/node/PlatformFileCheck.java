@@ -1,8 +1,10 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.yaml.YamlReader;
 import io.aplomb.doctor.facts.AuxiliaryFile;
 import io.aplomb.doctor.facts.FileCheck;
+import io.aplomb.host.file.TextFile;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.plan.SinglePoints;
 import java.io.IOException;
@@ -29,7 +31,7 @@ final class PlatformFileCheck implements FileCheck {
         List<String> singlePoints =
                 PlatformReader.read(
                                 file.toString(),
-                                Files.readString(file),
+                                TextFile.read(file, YamlReader.MAX_BYTES),
                                 name -> Files.exists(file.resolveSibling(name)),
                                 name -> BaseFile.text(file.resolveSibling(name)),
                                 diagnostics)

@@ -60,7 +60,7 @@ public final class ReportService implements DaemonService {
         node.state()
                 .secrets()
                 .keySet()
-                .forEach(secret -> secrets.expand(SecretReferences.to(secret)));
+                .forEach(secret -> secrets.expand(SecretReferences.inUrl(secret)));
         Optional<String> failure = secrets.failure();
         if (failure.isPresent()) {
             throw new IOException("cannot remove the secrets: " + failure.get());

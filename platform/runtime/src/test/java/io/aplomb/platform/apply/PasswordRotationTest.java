@@ -148,10 +148,10 @@ class PasswordRotationTest {
                         "SMTP_USER=portal",
                         "PGUSER=" + TEMPORARY,
                         "dbname=portal user=%s password=".formatted(TEMPORARY),
-                        "//%s:{secret:database-password.old}@".formatted(TEMPORARY),
-                        "/portal?user=%s&password={secret:database-password.old}"
+                        "//%s:{secret:database-password.old:url}@".formatted(TEMPORARY),
+                        "/portal?user=%s&password={secret:database-password.old:url}"
                                 .formatted(TEMPORARY))
-                .doesNotContain("{secret:database-password}");
+                .doesNotContain("{secret:database-password}", "{secret:database-password:url}");
         rotate(true);
         assertThat(cluster.data.password).isEqualTo(2);
         platform.assertConverged(file);
