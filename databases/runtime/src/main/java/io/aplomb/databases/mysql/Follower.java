@@ -3,6 +3,7 @@ package io.aplomb.databases.mysql;
 import io.aplomb.databases.failover.Step;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReadOnlyVariable;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.host.time.Poll;
@@ -121,7 +122,8 @@ final class Follower {
     private Session awaitPrimary() throws IOException, InterruptedException {
         Poll poll = new Poll(PRIMARY_LIMIT);
         String promoted =
-                "NOT @@global.read_only AND (SELECT MAX(epoch) FROM aplomb.heartbeat) = "
+                ReadOnlyVariable.IS_OFF
+                        + " AND (SELECT MAX(epoch) FROM aplomb.heartbeat) = "
                         + step.epoch();
         while (true) {
             Session primary = null;

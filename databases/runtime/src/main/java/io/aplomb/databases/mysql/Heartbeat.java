@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.model.ReadOnlyVariable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -93,8 +94,8 @@ final class Heartbeat implements AutoCloseable {
                 TimeZones.record(current);
             }
             current.execute(
-                    "UPDATE aplomb.heartbeat SET at_ms = %d, beats = beats + 1 WHERE id = %d AND NOT @@global.read_only"
-                            .formatted(System.currentTimeMillis(), row));
+                    "UPDATE aplomb.heartbeat SET at_ms = %d, beats = beats + 1 WHERE id = %d AND %s"
+                            .formatted(System.currentTimeMillis(), row, ReadOnlyVariable.IS_OFF));
             return current.holds("ROW_COUNT() = 1");
         } catch (IOException _) {
             return false;

@@ -1,6 +1,7 @@
 package io.aplomb.databases.mysql;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.ReadOnlyVariable;
 import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.TableNames;
 import java.io.IOException;
@@ -293,8 +294,8 @@ final class MysqlContents implements Contents {
         return reader.run(
                 session -> {
                     session.execute(
-                            "UPDATE aplomb.heartbeat SET beats = beats + 1 WHERE id = %d AND NOT @@global.read_only"
-                                    .formatted(Heartbeat.BARRIER_ROW));
+                            "UPDATE aplomb.heartbeat SET beats = beats + 1 WHERE id = %d AND %s"
+                                    .formatted(Heartbeat.BARRIER_ROW, ReadOnlyVariable.IS_OFF));
                     if (!session.holds("ROW_COUNT() = 1")) {
                         throw new IOException("the server is read-only");
                     }

@@ -4,6 +4,7 @@ import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.model.Phase;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReadOnlyVariable;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.DiskSpace;
@@ -45,7 +46,7 @@ final class Primary implements AutoCloseable {
     }
 
     static boolean isWritable(Session session) throws IOException {
-        return !session.holds("@@global.read_only");
+        return session.holds(ReadOnlyVariable.IS_OFF);
     }
 
     /** Returns the state. A lack of disk space is reported in place of another problem. */

@@ -58,7 +58,7 @@ final class Probe implements AutoCloseable {
                 return withoutSession();
             }
             Health health =
-                    session.holds("@@global.read_only")
+                    !Primary.isWritable(session)
                             ? Health.ALIVE
                             : commit(session, hangLimit, replicaLimit);
             return health == Health.UNRESPONSIVE ? health : freeSpace(instance, ++count, health);

@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.model.ReadOnlyVariable;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -48,13 +49,13 @@ final class ScheduledEvents {
         // The administrator may write on a MariaDB server that has become read-only meanwhile.
         for (Name each : without(enabled, recorded)) {
             session.execute(
-                    "REPLACE INTO aplomb.enabled_events SELECT %s FROM DUAL WHERE NOT @@global.read_only"
-                            .formatted(each.literals()));
+                    "REPLACE INTO aplomb.enabled_events SELECT %s FROM DUAL WHERE %s"
+                            .formatted(each.literals(), ReadOnlyVariable.IS_OFF));
         }
         for (Name each : without(recorded, enabled)) {
             session.execute(
-                    "DELETE FROM aplomb.enabled_events WHERE (db, name) = (%s) AND NOT @@global.read_only"
-                            .formatted(each.literals()));
+                    "DELETE FROM aplomb.enabled_events WHERE (db, name) = (%s) AND %s"
+                            .formatted(each.literals(), ReadOnlyVariable.IS_OFF));
         }
     }
 

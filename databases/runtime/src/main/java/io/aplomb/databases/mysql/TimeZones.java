@@ -1,5 +1,6 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.databases.model.ReadOnlyVariable;
 import java.io.IOException;
 
 /**
@@ -31,8 +32,8 @@ final class TimeZones {
                 "SELECT COUNT(*) FROM aplomb.heartbeat WHERE id = %d AND beats = %s"
                         .formatted(ROW, OFFSETS))) {
             primary.execute(
-                    "REPLACE INTO aplomb.heartbeat SELECT %d, 0, 0, %s FROM DUAL WHERE NOT @@global.read_only"
-                            .formatted(ROW, OFFSETS));
+                    "REPLACE INTO aplomb.heartbeat SELECT %d, 0, 0, %s FROM DUAL WHERE %s"
+                            .formatted(ROW, OFFSETS, ReadOnlyVariable.IS_OFF));
         }
     }
 

@@ -8,6 +8,7 @@ import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReadOnlyVariable;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.RecoveredCopy;
@@ -62,6 +63,7 @@ final class MariadbTableTest {
                 checkExistingTable(app, copy);
                 checkDroppedTable(app, copy);
 
+                checkReadOnlyAsAWord(administrator);
                 administrator.execute("SET GLOBAL read_only = 1");
                 assertThatThrownBy(() -> copy.restore("app.posts"))
                         .hasMessageContaining("read-only");
@@ -69,6 +71,15 @@ final class MariadbTableTest {
         } finally {
             node.kill();
             node.server().close();
+        }
+    }
+
+    /** This variable is one of several words, as {@code read_only} is since MariaDB 12. */
+    private static void checkReadOnlyAsAWord(Session administrator) throws Exception {
+        String isOff = ReadOnlyVariable.IS_OFF.replace("read_only", "query_cache_type");
+        for (String word : List.of("ON", "DEMAND", "OFF")) {
+            administrator.execute("SET GLOBAL query_cache_type = " + word);
+            assertThat(administrator.holds(isOff)).as(word).isEqualTo(word.equals("OFF"));
         }
     }
 

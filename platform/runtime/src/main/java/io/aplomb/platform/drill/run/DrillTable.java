@@ -1,5 +1,6 @@
 package io.aplomb.platform.drill.run;
 
+import io.aplomb.databases.model.ReadOnlyVariable;
 import io.aplomb.platform.drill.Tenures;
 import io.aplomb.platform.drill.Workload;
 import io.aplomb.platform.drill.WriteLedger;
@@ -141,7 +142,9 @@ final class DrillTable implements DrillData {
     private boolean isReadOnly(Statement statement) throws SQLException {
         try (ResultSet readOnly =
                 statement.executeQuery(
-                        isPostgresql() ? "SELECT pg_is_in_recovery()" : "SELECT @@read_only")) {
+                        isPostgresql()
+                                ? "SELECT pg_is_in_recovery()"
+                                : "SELECT NOT " + ReadOnlyVariable.IS_OFF)) {
             return !readOnly.next() || readOnly.getBoolean(1);
         }
     }
