@@ -9,6 +9,7 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.KnownVersions;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
@@ -266,6 +267,11 @@ final class SetCreation {
                     errors.add(node + ": --replace needs the server to be stopped");
                 }
                 inspection.errors().forEach(text -> errors.add(node + ": " + text));
+                // A restore has stopped the servers, and its data needs the version that wrote it.
+                if (!replace) {
+                    KnownVersions.tooNew(settings.engine(), inspection.version())
+                            .ifPresent(text -> errors.add(node + ": " + text));
+                }
                 inspection
                         .warnings()
                         .forEach(text -> admin.progress("Warning: " + node + ": " + text));

@@ -1,5 +1,7 @@
 package io.aplomb.databases.mysql;
 
+import io.aplomb.base.VersionRange;
+import io.aplomb.databases.model.KnownVersions;
 import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.server.CloneChecks;
 import io.aplomb.databases.server.Inspection;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The inspection of a node before a setup or an adoption. For one use. */
 final class Inspector {
-    private static final Pattern VERSION = Pattern.compile("Ver (\\d+)\\.(\\d+)");
+    private static final Pattern VERSION = Pattern.compile("Ver (\\d{1,6}\\.\\d{1,6})");
     private static final Pattern FILTER =
             Pattern.compile("(binlog|replicate)-(wild-)?(do|ignore|rewrite)-(db|table)");
 
@@ -24,11 +26,6 @@ final class Inspector {
                     "innodb-log-group-home-dir",
                     "innodb-undo-directory",
                     "aria-log-dir-path");
-
-    /** The oldest releases, as 100 times the first number plus the second. */
-    private static final int OLDEST_MARIADB = 1011;
-
-    private static final int OLDEST_MYSQL = 804;
 
     private final Instance instance;
     private final Installation installation;
@@ -91,11 +88,11 @@ final class Inspector {
                                     instance.environment().settings().engine().label(),
                                     text.strip()));
         }
-        if (Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2))
-                < (mariadb ? OLDEST_MARIADB : OLDEST_MYSQL)) {
-            errors.add("this version is too old; install MariaDB 10.11, MySQL 8.4 or a later one");
+        VersionRange known = mariadb ? KnownVersions.MARIADB : KnownVersions.MYSQL;
+        if (known.isTooOld(version.group(1))) {
+            errors.add(known.refusal(version.group(1)));
         }
-        return version.group(1) + "." + version.group(2);
+        return version.group(1);
     }
 
     private void checkFiles() {

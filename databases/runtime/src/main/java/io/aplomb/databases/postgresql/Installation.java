@@ -1,5 +1,6 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.databases.model.KnownVersions;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
@@ -23,9 +24,6 @@ import java.util.stream.Stream;
  * @param configuration the main configuration file, which Debian keeps outside the data directory
  */
 record Installation(Account account, Path programs, int version, Path data, Path configuration) {
-    /** The first version in which a standby can change its primary without a restart. */
-    private static final int OLDEST_VERSION = 13;
-
     private static final Pattern VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
     private static final Path DEBIAN_DATA = Path.of("/var/lib/postgresql");
     private static final Path DEBIAN_CONFIGURATION = Path.of("/etc/postgresql");
@@ -116,8 +114,8 @@ record Installation(Account account, Path programs, int version, Path data, Path
     }
 
     private Installation supported() throws IOException {
-        if (version < OLDEST_VERSION) {
-            throw new IOException("PostgreSQL %d or later is required".formatted(OLDEST_VERSION));
+        if (KnownVersions.POSTGRESQL.isTooOld(Integer.toString(version))) {
+            throw new IOException(KnownVersions.POSTGRESQL.refusal(Integer.toString(version)));
         }
         return this;
     }

@@ -1,5 +1,7 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.KnownVersions;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Upgrader;
@@ -42,6 +44,8 @@ record UpgradeChecks(Environment environment, Instance instance, Installation ta
         } else {
             checkFiles(current, obstacles);
         }
+        KnownVersions.tooNew(Engine.POSTGRESQL, Integer.toString(target.version()))
+                .ifPresent(obstacles::add);
         long sizeBytes;
         try (Session session = instance.connect(Session.MONITOR, Duration.ofMinutes(1))) {
             sizeBytes =

@@ -1,8 +1,10 @@
 package io.aplomb.databases.valkey;
 
+import io.aplomb.base.VersionRange;
 import io.aplomb.databases.failover.Observation;
 import io.aplomb.databases.failover.Quorum;
 import io.aplomb.databases.failover.Step;
+import io.aplomb.databases.model.KnownVersions;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.Phase;
@@ -84,11 +86,9 @@ public final class ValkeyServer implements DatabaseServer {
         String version = instance.installation().version();
         DataDirectory data = instance.data();
         List<String> errors = new ArrayList<>();
-        if (version.matches("[1-6]\\..*")) {
-            errors.add(
-                    "Redis %s is too old; install Valkey, or Redis 7.0 or later"
-                            .formatted(version));
-        }
+        VersionRange.find(version)
+                .filter(KnownVersions.REDIS::isTooOld)
+                .ifPresent(old -> errors.add(KnownVersions.REDIS.refusal(old) + ", or Valkey"));
         if (data.hasOnlySnapshot()) {
             errors.add(
                     data.path()

@@ -1,5 +1,7 @@
 package io.aplomb.storage.backup;
 
+import io.aplomb.base.VersionRange;
+
 /**
  * A restic repository. Immutable.
  *
@@ -17,6 +19,9 @@ public record Destination(
         boolean needsCleaning,
         Attempts cleaning,
         boolean damaged) {
+    /** Before version 0.14, restic cannot copy snapshots from another repository. */
+    public static final VersionRange RESTIC = new VersionRange("restic", "0.14", "");
+
     /**
      * The way to reach a repository.
      *

@@ -20,6 +20,7 @@ import io.aplomb.storage.backup.node.TaskStatus;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.restic.ResticVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -65,6 +66,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
             throw CommandFailure.because(
                     "--credentials is required for SFTP, S3 and REST, and does not apply to a directory");
         }
+        ResticVersion.require();
         String knownHosts = createRepository(name, spec.access());
         if (spec.access().knownHosts().isEmpty() && !knownHosts.isEmpty()) {
             call.progress(

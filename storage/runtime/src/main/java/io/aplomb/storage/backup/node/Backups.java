@@ -14,6 +14,7 @@ import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.restic.ResticVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +148,7 @@ public final class Backups implements AutoCloseable {
         Task.Body body =
                 task -> {
                     task.step("opening the repository");
+                    ResticVersion.require();
                     here.store().catchUp();
                     try (Restic restic = here.open(Repository.of(destination, here.secrets()))) {
                         restic.probe();
