@@ -41,6 +41,8 @@ public record Requirement(
                     + " || dpkg-query -W -f '${db:Status-Status} ${Package}, ${Provides},\\n'"
                     + " | grep -E '^(installed|triggers)' | grep -qF -e \" ${sign#*:},\" -e \" ${sign#*:} (\"";
 
+    private static final String PROGRAM = "the program ";
+
     /** The programs that Debian has in a package of the same name. */
     private static final Set<String> INTERPRETERS = Set.of("python3", "ruby", "perl");
 
@@ -51,12 +53,23 @@ public record Requirement(
                 + (account.id().isPresent() ? ":" + account.id().getAsInt() : "");
     }
 
+    /** Returns whether it is a package that an application names. */
+    public boolean isOfAnApplication() {
+        return anyOf.getFirst().startsWith(PACKAGE);
+    }
+
+    /** Returns whether it is a program that a command runs. */
+    public boolean isProgram() {
+        return what.equals(PROGRAM + anyOf.getFirst());
+    }
+
     /** Returns the requirements of a platform, without duplicates. */
     static List<Requirement> of(Platform platform, LocalFiles local) {
         Collector all = new Collector(new LinkedHashSet<>());
         for (Application each : platform.applications()) {
             all.account(each.on(), each.account());
             all.program(each.on(), each.program());
+            CommandPrograms.of(each).forEach(name -> all.command(each.on(), name));
             each.deployment().packages().forEach(it -> all.install(each.on(), it, PACKAGE + it));
             if (each.program() instanceof Program.Php) {
                 platform.database().ifPresent(it -> all.phpDriver(each.on(), it.engine()));
@@ -109,6 +122,14 @@ public record Requirement(
             add(machines, "the package " + name, Optional.of(name), List.of(anyOf));
         }
 
+        void command(List<String> on, String name) {
+            add(
+                    on,
+                    PROGRAM + name,
+                    Optional.of(name).filter(INTERPRETERS::contains),
+                    List.of(name));
+        }
+
         void program(List<String> on, Program program) {
             switch (program) {
                 case Program.Tomcat it -> {
@@ -122,11 +143,7 @@ public record Requirement(
                     // Anything else is a file of the release, or shell syntax.
                     if (first.matches("(/[\\w.+-]+)+|\\w[\\w.+-]*")
                             && !first.matches("exec|cd|export|while|for|if|umask|ulimit|set")) {
-                        add(
-                                on,
-                                "the program " + first,
-                                Optional.of(first).filter(INTERPRETERS::contains),
-                                List.of(first));
+                        command(on, first);
                     }
                 }
                 case Program.Php _ ->

@@ -13,6 +13,7 @@ import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Plan;
 import io.aplomb.platform.remote.Distributions;
+import io.aplomb.platform.remote.Examination;
 import io.aplomb.platform.remote.Installation;
 import io.aplomb.platform.remote.RemoteMachine;
 import io.aplomb.platform.remote.RemoteSite;
@@ -108,6 +109,12 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                 Plan plan = Plan.of(desired, Observed.nothing(""), false);
                 out.print("\n" + PlanText.of(platform, plan, PlatformSpec.shown(command, desired)));
             }
+            List<String> obstacles = new Examination(desired, site, false).obstacles();
+            if (!obstacles.isEmpty()) {
+                out.println("\nPrevents the installations:");
+                obstacles.forEach(each -> out.println("  " + each));
+                code = Math.max(code, 1);
+            }
             for (Installation each : site.installations()) {
                 each.check(distributions);
             }
@@ -135,12 +142,20 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
                                 platform.name(), unreachable.getMessage());
                         return OptionalInt.empty();
                     }
+                    Examination examination =
+                            new Examination(desired, site, command.name().equals("rebuild"));
+                    refuse("nothing was installed", examination.obstacles());
+                    if (sites.size() > 1
+                            && platform.equals(sites.getFirst())
+                            && !site.installations().isEmpty()) {
+                        examineAhead(source.compile(sites.getLast()));
+                    }
                     if (!site.coordinator().isMember()) {
                         founded.add(platform.name());
                     }
                     List<String> empty =
                             created.computeIfAbsent(platform.name(), _ -> new ArrayList<>());
-                    empty.addAll(install(command, site, distributions));
+                    empty.addAll(install(command, examination, distributions));
                     FileTransfer confirmed = transfer;
                     for (String directory : empty) {
                         confirmed = confirmed.with(PlatformSpec.CONFIRM + "=" + directory);
@@ -249,6 +264,25 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         return site;
     }
 
+    /** Finds the obstacles at the second site before anything is installed at the first. */
+    private void examineAhead(Desired desired) throws IOException, InterruptedException {
+        RemoteSite site;
+        try {
+            site =
+                    RemoteSite.examine(
+                            desired.platform(), desired.requirements(), environment, _ -> {});
+        } catch (IOException _) {
+            return; // the run at that site gives the reason
+        }
+        refuse("nothing was installed", new Examination(desired, site, false).obstacles());
+    }
+
+    private static void refuse(String outcome, List<String> obstacles) throws IOException {
+        if (!obstacles.isEmpty()) {
+            throw new IOException(outcome + ":\n  " + String.join("\n  ", obstacles));
+        }
+    }
+
     /** Returns whether there are any. */
     private boolean printInstallations(RemoteSite site) {
         List<Installation> all = site.installations();
@@ -260,8 +294,10 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     }
 
     /** Returns the empty databases that the packages have created, which a replica may replace. */
-    private List<String> install(Arguments command, RemoteSite site, Distributions distributions)
+    private List<String> install(
+            Arguments command, Examination examination, Distributions distributions)
             throws IOException, InterruptedException {
+        RemoteSite site = examination.site();
         for (Installation each : site.installations()) {
             each.check(distributions);
         }
@@ -272,6 +308,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         List<String> created = new ArrayList<>();
         for (Installation each : site.installations()) {
             created.addAll(each.run(distributions, out::println));
+            refuse("the installation has been stopped", examination.remaining(each.machine()));
         }
         return created;
     }

@@ -11,14 +11,6 @@ import java.util.function.Consumer;
  * repeated after an interruption. Immutable.
  */
 record DebianPackages(RemoteMachine machine) {
-    /** A new machine may be installing its updates, and then holds the lock of dpkg. */
-    private static final String APT =
-            ("export DEBIAN_FRONTEND=noninteractive; if [ -e %1$s ]; then dpkg --configure -a || true; fi;"
-                            + " mkdir -p %1$s; for each; do touch %1$s/$each; done; sync -f %1$s;"
-                            + " apt-get -q update; apt-get -q -y -o DPkg::Lock::Timeout=600"
-                            + " --fix-broken --no-remove --no-install-recommends install \"$@\"; rm -r %1$s")
-                    .formatted(RemoteMachine.INSTALLING);
-
     /** Returns what it does, unless the machine has everything. */
     Optional<String> step() {
         List<String> names = machine.missingPackages();
@@ -33,6 +25,13 @@ record DebianPackages(RemoteMachine machine) {
                         : "install %s on %s".formatted(String.join(", ", names), machine.name()));
     }
 
+    /** Returns what apt would install, without changing the machine. */
+    Apt.Offer offer() throws IOException, InterruptedException {
+        return step().isEmpty()
+                ? Apt.Offer.NONE
+                : new Apt(machine.ssh()).offer(machine.missingPackages());
+    }
+
     /**
      * Carries out the step, if there is one.
      *
@@ -45,25 +44,22 @@ record DebianPackages(RemoteMachine machine) {
             return List.of();
         }
         progress.accept("[install] " + step.get());
-        shell(APT, machine.missingPackages())
-                .lines()
-                .filter(line -> line.contains(" newly installed"))
-                .forEach(line -> progress.accept(Applier.INDENT + line));
+        new Apt(machine.ssh())
+                .install(machine.missingPackages()).stream()
+                        .filter(line -> line.contains(" newly installed"))
+                        .forEach(line -> progress.accept(Applier.INDENT + line));
         return newDataDirectories();
     }
 
     private List<String> newDataDirectories() throws IOException, InterruptedException {
         List<String> patterns =
                 RemoteMachine.DATA_DIRECTORIES.stream().filter(each -> !machine.has(each)).toList();
-        return shell("for each in $*; do [ ! -d \"$each\" ] || echo \"$each\"; done", patterns)
+        String script = "for each in $*; do [ ! -d \"$each\" ] || echo \"$each\"; done";
+        return machine.ssh()
+                .output(Ssh.script(script, patterns), Ssh.Input.NONE)
                 .lines()
                 .filter(line -> line.startsWith("/"))
                 .map(directory -> machine.name() + ":" + directory)
                 .toList();
-    }
-
-    private String shell(String line, List<String> arguments)
-            throws IOException, InterruptedException {
-        return machine.ssh().output(Ssh.script(line, arguments), Ssh.Input.NONE);
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.platform.remote;
 
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.process.TestedVersions;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.Set;
  * What a machine has, as a shell finds it. It need not have Aplomb. Immutable.
  *
  * @param facts the lines that the script has printed, among any of the account's profile
- * @param requirements those of the machine that a package can meet
+ * @param requirements those of the machine
  */
 public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requirements) {
     /**
@@ -25,7 +26,7 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
 
     /** The directories in which Debian's packages create an empty database. */
     static final List<String> DATA_DIRECTORIES =
-            List.of("/var/lib/postgresql/*/*", "/var/lib/mysql");
+            List.of("/var/lib/postgresql/*/*", "/var/lib/mysql", "/var/lib/mariadb");
 
     static final String APLOMB = "aplomb";
     static final String APT = "apt-get";
@@ -47,14 +48,26 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
                     + " || (ulimit -c 0; APLOMB_JAVA_OPTS=-XX:ErrorFile=/dev/null \"$program\" --version) >/dev/null 2>&1"
                     + " || echo \"broken $program\"";
 
+    private static final String VERSION = "version ";
+
+    /** A program counts only where an application would find it. Aplomb itself can be elsewhere. */
+    private static final String SIGN_TEST =
+            "case $sign in /*) ls -d $sign;; package:*) %s;; user:*) id -- \"${sign#*:}\";;"
+                            .formatted(Requirement.PACKAGE_TEST)
+                    + " aplomb | apt-get) command -v $sign;; *) (PATH=%s; command -v \"$sign\");; esac"
+                            .formatted(SystemPrograms.SEARCH_PATH);
+
+    /** An argument is a sign, or {@link #VERSION} and the sign of a program. */
     private static final String SCRIPT =
             "echo; echo \"name $(uname -n)\"; %s; %s; for sign; do"
                             .formatted(ProgramSystem.SCRIPT, TRY_PROGRAM)
-                    + " if case $sign in /*) ls -d $sign;; package:*) "
-                    + Requirement.PACKAGE_TEST
-                    + ";; *) command -v \"$sign\";; esac >/dev/null 2>&1;"
-                    + " then echo \"has $sign\"; fi; done;"
-                    + " grep -s ID= /etc/os-release || true";
+                    + " case $sign in 'version '*) for program in ${sign#* }; do"
+                    + " case $program in restic) restic version;; *) \"$program\" --version;; esac"
+                    + " 2>/dev/null | sed -n \"1s|^|$sign |p\"; done; continue;; esac;"
+                    + " if "
+                    + SIGN_TEST
+                    + " >/dev/null 2>&1; then echo \"has $sign\"; fi; done;"
+                    + " ss -Hltnp 2>/dev/null || true; grep -s ID= /etc/os-release || true";
 
     /**
      * Examines a machine, without changing anything.
@@ -65,14 +78,16 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     public static RemoteMachine examine(Ssh ssh, List<Requirement> all)
             throws IOException, InterruptedException {
         List<Requirement> own =
-                all.stream()
-                        .filter(each -> each.machine().equals(ssh.machine()))
-                        .filter(each -> each.debianPackage().isPresent())
-                        .toList();
+                all.stream().filter(each -> each.machine().equals(ssh.machine())).toList();
         List<String> signs = new ArrayList<>(DATA_DIRECTORIES);
         signs.addAll(List.of(APLOMB, APT, SYSTEMD, SOCKET, MEMBERSHIP, INSTALLING));
-        own.forEach(each -> signs.addAll(each.anyOf()));
-        own.forEach(each -> signs.add(unfinishedSign(each)));
+        for (Requirement each : own) {
+            signs.addAll(each.anyOf());
+            unfinishedSign(each).ifPresent(signs::add);
+            if (PackageVersions.of(each).isPresent()) {
+                each.anyOf().forEach(program -> signs.add(VERSION + program));
+            }
+        }
         String output = ssh.output(Ssh.script(SCRIPT, signs), Ssh.Input.NONE);
         RemoteMachine found = new RemoteMachine(ssh, Set.copyOf(output.lines().toList()), own);
         if (!found.value(NAME).equals(ssh.machine())) {
@@ -116,22 +131,41 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
         return Optional.of(value("broken ")).filter(path -> !path.isEmpty());
     }
 
-    private static String unfinishedSign(Requirement requirement) {
-        return INSTALLING + "/" + requirement.debianPackage().orElseThrow();
+    private static Optional<String> unfinishedSign(Requirement requirement) {
+        return requirement.debianPackage().map(name -> INSTALLING + "/" + name);
     }
 
     /**
-     * Returns the packages that it needs and lacks. After an interruption, a program can be there
+     * Returns the requirements that it does not meet. After an interruption, a program can be there
      * without its package, because it comes from one of that package's dependencies.
      */
-    List<String> missingPackages() {
+    List<Requirement> lacking() {
         return requirements.stream()
                 .filter(
                         each ->
-                                has(unfinishedSign(each))
+                                unfinishedSign(each).filter(this::has).isPresent()
                                         || each.anyOf().stream().noneMatch(this::has))
+                .toList();
+    }
+
+    /** Returns the packages that it needs and lacks. */
+    List<String> missingPackages() {
+        return lacking().stream()
                 .flatMap(each -> each.debianPackage().stream())
                 .distinct()
+                .toList();
+    }
+
+    /** Returns the lines in which the installed programs of a requirement name their versions. */
+    List<String> versions(Requirement requirement) {
+        return requirement.anyOf().stream()
+                .map(program -> VERSION + program + " ")
+                .flatMap(
+                        key ->
+                                facts.stream()
+                                        .filter(line -> line.startsWith(key))
+                                        .map(line -> line.substring(key.length())))
+                .sorted()
                 .toList();
     }
 

@@ -52,7 +52,8 @@ class SshTargetTest {
             if [ "$1" = -G ]; then [ "$2" = n1 ] && echo hostname n1.example || echo "hostname $2"; exit; fi
             while [ "$1" != -- ]; do shift; done
             [ -e "$2" ] || { echo "no route to $2" >&2; exit 255; }
-            case $3 in *'uname -n'*) cat "$2" ;; *mktemp*) echo /var/tmp/aplomb-bundle.1 ;;
+            case $3 in *'uname -n'*) cat "$2" ;; *apt-cache*) echo candidate python3 3.11 ;;
+              *mktemp*) echo /var/tmp/aplomb-bundle.1 ;;
               */last-bundle) cat >copy-bundle ;; *'cat >'*) cat >"copy-${3##*/}" ;; *base64*) printf 'Welcome\\n\\nAP8K' ;;
               *' rm -rf '*) touch removed ;; *' aplomb host auth'* | *' aplomb cluster token'*) cat >/dev/null ;;
               */etc/aplomb/admitted*) echo "$2 ${3##* sh }" >>admitted ;;
@@ -60,7 +61,7 @@ class SshTargetTest {
             """;
 
     private static final String RUNNING =
-            "has aplomb\nhas /var/lib/aplomb/cluster/admin.sock\nhas apt-get\n";
+            "has aplomb\nhas /var/lib/aplomb/cluster/admin.sock\nhas apt-get\nhas useradd\n";
 
     private static final String MEMBER = "has /var/lib/aplomb/cluster/membership\n";
 
@@ -305,6 +306,24 @@ class SshTargetTest {
         assertThat(run("apply", file.toString(), "--confirm", "install")).isOne();
         assertThat(printed()).contains("the machine at 192.0.2.12 is named 'mail'");
         assertThat(directory.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void planAndApply_withObstacles_nameAllOfThem_andInstallNothing() throws IOException {
+        Files.writeString(file, FILE.replace("python3 server.py", "npm start, build: python3 a"));
+        Files.writeString(directory.resolve("n1"), "name n1\nhas apt-get\n");
+        Files.writeString(
+                directory.resolve("192.0.2.12"),
+                "name n2\nhas npm\nLISTEN 0 511 *:80 *:* users:((\"apache2\",pid=7))\n" + RUNNING);
+        String[] obstacles = {"n1 lacks the program npm", "port 80 on n2, where apache2 listens"};
+
+        assertThat(run("plan", file.toString())).isOne();
+        assertThat(printed()).contains(obstacles);
+        assertThat(run("apply", file.toString(), "--confirm", "install")).isOne();
+        assertThat(printed()).contains(obstacles).contains("nothing was installed");
+
+        assertThat(directory.resolve("calls")).doesNotExist();
+        assertThat(directory.resolve("admitted")).doesNotExist();
     }
 
     @Test
