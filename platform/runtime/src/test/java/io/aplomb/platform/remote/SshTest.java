@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ class SshTest {
         String ssh =
                 """
                 #!/bin/sh
-                [ "$1" = -G ] || exec echo "$@"
+                [ "$1" = -G ] || { echo "$@"; exit; }
                 echo "hostname $2"
                 [ "$2" != 192.0.2.3 ] || echo 'controlpath /own'
                 """;
@@ -36,7 +37,10 @@ class SshTest {
         List<String> sockets = new ArrayList<>();
         for (String address : List.of("192.0.2.1", "192.0.2.1", "192.0.2.2", "192.0.2.3")) {
             String arguments =
-                    Ssh.to("n", IpAddress.parse(address), Map.of("PATH", directory.toString()))
+                    Ssh.to(
+                                    "n",
+                                    Objects.requireNonNull(IpAddress.parse(address)),
+                                    Map.of("PATH", directory.toString()))
                             .output(List.of("true"), Ssh.Input.NONE);
             sockets.add(arguments.replaceAll("(?s).*ControlPath=(\\S+).*|.+", "$1"));
         }
