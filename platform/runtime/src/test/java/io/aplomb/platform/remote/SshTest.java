@@ -29,7 +29,7 @@ class SshTest {
         String ssh =
                 """
                 #!/bin/sh
-                [ "$1" = -G ] || { echo "$@"; exit; }
+                [ "$1" = -G ] || { printf %s "$*"; exit; }
                 echo "hostname $2"
                 [ "$2" != 192.0.2.3 ] || echo 'controlpath /own'
                 """;
