@@ -323,8 +323,7 @@ public record Source(
     }
 
     private boolean isTrusted(Path path) throws IOException {
-        SystemAccount account = SystemAccount.controlling(path);
-        return !account.switched() || account.uid() == author;
+        return SystemAccount.otherOwner(path).orElse(author) == author;
     }
 
     /** Returns whether this machine belongs to a lab. */

@@ -3,7 +3,7 @@ package io.aplomb.platform.cli;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Json;
-import io.aplomb.platform.apply.DaemonCluster;
+import io.aplomb.platform.apply.LocalSession;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
@@ -190,7 +190,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
         turns.forEach(turn -> out.println("  " + turn.description()));
         requireConsent(command);
         try (RunLock lock =
-                new RunLock(new DaemonCluster(environment, out::println), "machine upgrade")) {
+                new RunLock(LocalSession.of(environment, out::println), "machine upgrade")) {
             for (Platform site : file.sites()) {
                 lock(lock, site, machines);
             }
