@@ -16,7 +16,7 @@ import java.util.Optional;
  * These methods need only the JDK and a POSIX shell. Thread-safe.
  */
 public final class ThisComputer {
-    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+    private static final String HOST_NAME = "/proc/sys/kernel/hostname";
 
     /** A script answers one short question. */
     private static final Duration SCRIPT_LIMIT = Duration.ofSeconds(10);
@@ -34,7 +34,7 @@ public final class ThisComputer {
     public static String name() {
         try {
             return (isLinux()
-                            ? Files.readString(HOST_NAME)
+                            ? Files.readString(Path.of(HOST_NAME))
                             : output(List.of(), "uname -n").orElse(""))
                     .strip();
         } catch (IOException unreadable) {
