@@ -49,16 +49,13 @@ final class Rebuild {
                             .formatted(divergence.gtids()));
         } else if (!Files.exists(file)) {
             account.createDirectory(directory);
+            Path partial = Path.of(file + ".new");
             List<String> command =
-                    new ArrayList<>(
-                            List.of(
-                                    "sh",
-                                    "-c",
-                                    "f=$1; shift; \"$@\" >\"$f.new\" && sync \"$f.new\" && mv \"$f.new\" \"$f\"",
-                                    "sh",
-                                    file.toString()));
+                    new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >\"$0\"", partial.toString()));
             command.addAll(divergence.command());
             account.run(command, Map.of(), "", Instance.LONG_LIMIT);
+            account.syncFile(partial);
+            account.system().run(() -> AtomicFile.rename(partial, file));
             environment.diverged(
                     "the transactions %s are not on the primary, and were saved in %s"
                             .formatted(divergence.gtids(), file));

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * A tablespace or a WAL directory outside the data directory. It is often a mount point, so a clone
@@ -80,7 +81,7 @@ record LinkedDirectory(Installation installation, String link, Path location) {
         }
         String script =
                 "find \"$1\" -mindepth 1 -maxdepth 1 -exec mv -t \"$2\" -- {} + && rmdir \"$1\""
-                        + " && ln -sfT \"$2\" \"$3\" && sync \"$2\" \"${3%/*}\"";
+                        + " && ln -sfT \"$2\" \"$3\"";
         run(
                 "",
                 "sh",
@@ -90,6 +91,10 @@ record LinkedDirectory(Installation installation, String link, Path location) {
                 staging().toString(),
                 location.toString(),
                 copy.resolve(link).toString());
+        installation.account().syncDirectory(location);
+        installation
+                .account()
+                .syncDirectory(Objects.requireNonNull(copy.resolve(link).getParent()));
     }
 
     /** Replaces the link in a saved copy of the data directory by a copy of the files. */

@@ -324,7 +324,7 @@ final class Rebuild {
                 run("rm", "-rf", "--", each.old().toString());
             }
             run("rm", "--", instance.incompleteMarker().toString());
-            run("sync", "--", String.valueOf(installation.data().getParent()));
+            account.syncDirectory(Objects.requireNonNull(installation.data().getParent()));
             run("rm", "-rf", "--", installation.sibling(OLD).toString());
         }
     }

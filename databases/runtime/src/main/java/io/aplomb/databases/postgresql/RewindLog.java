@@ -1,6 +1,8 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.databases.server.Account;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,14 +38,16 @@ record RewindLog(Instance instance, Lsn fork, long segmentBytes) {
             done
             """;
 
-    /** pg_rewind truncates a segment that the primary recycles while it is being copied. */
+    /**
+     * Moves the missing segments back, and prints their names. pg_rewind truncates a segment that
+     * the primary recycles while it is being copied.
+     */
     private static final String RESTORE =
             """
             cd "$2"
             for name in $(find . -type f -size "$3"c); do
-              [ -e "$1/$name" ] || { mv -- "$name" "$1"; sync -- "$1/$name"; }
+              [ -e "$1/$name" ] || { mv -- "$name" "$1"; echo "$name"; }
             done
-            sync -- "$1"; rm -rf -- "$2"
             """;
 
     /** Keeps the segments before that of the fork, which are the same on both servers. */
@@ -63,12 +67,14 @@ record RewindLog(Instance instance, Lsn fork, long segmentBytes) {
      * @throws IOException also if a segment before that position is still missing
      */
     void restore(Lsn primaryEnd) throws IOException, InterruptedException {
-        run(RESTORE, "");
-        Matcher start =
-                START.matcher(
-                        instance.installation()
-                                .account()
-                                .read(instance.data().resolve("backup_label")));
+        Account account = instance.installation().account();
+        Path wal = instance.data().resolve("pg_wal");
+        for (String name : run(RESTORE, "").lines().toList()) {
+            account.syncFile(wal.resolve(name));
+        }
+        account.syncDirectory(wal);
+        run("rm -rf -- \"$2\"", "");
+        Matcher start = START.matcher(account.read(instance.data().resolve("backup_label")));
         if (!start.find()) {
             return; // pg_rewind has found nothing to do
         }
@@ -89,7 +95,7 @@ record RewindLog(Instance instance, Lsn fork, long segmentBytes) {
         return segment.substring(TIMELINE_DIGITS);
     }
 
-    private void run(String script, String input) throws IOException, InterruptedException {
+    private String run(String script, String input) throws IOException, InterruptedException {
         Installation installation = instance.installation();
         List<String> command =
                 List.of(
@@ -100,6 +106,6 @@ record RewindLog(Instance instance, Lsn fork, long segmentBytes) {
                         instance.data().resolve("pg_wal").toString(),
                         installation.sibling(DIRECTORY).toString(),
                         Long.toString(segmentBytes));
-        installation.account().run(command, Map.of(), input, Instance.LONG_LIMIT);
+        return installation.account().run(command, Map.of(), input, Instance.LONG_LIMIT);
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -82,7 +83,7 @@ record VersionDirectories(Environment environment, Installation installation) {
     /** Renames a directory durably. */
     void move(Path from, Path to) throws IOException, InterruptedException {
         String _ = installation.account().run("mv", "-T", "--", from.toString(), to.toString());
-        String _ = installation.account().run("sync", "--", String.valueOf(to.getParent()));
+        installation.account().syncDirectory(Objects.requireNonNull(to.getParent()));
     }
 
     /** Deletes a version's kept data and its work directory, but never the data of the set. */

@@ -1,11 +1,13 @@
 package io.aplomb.databases.server;
 
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.NamedFiles;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -149,10 +151,23 @@ public record Account(String name, SystemAccount system) {
     /**
      * Replaces a private text file atomically and durably, with the permissions of this account.
      */
-    public void write(Path file, String text) throws IOException, InterruptedException {
-        String script =
-                "umask 077 && dd of=\"$1.new\" conv=fsync status=none && mv \"$1.new\" \"$1\""
-                        + " && sync \"${1%/*}\"";
-        run(List.of("sh", "-c", script, "sh", file.toString()), Map.of(), text, SHORT_LIMIT);
+    public void write(Path file, String text) throws IOException {
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        system.run(() -> AtomicFile.write(file, content, AtomicFile.Mode.PRIVATE));
+    }
+
+    /**
+     * Makes the contents of a regular file durable. The program sync(1) would not do: that of
+     * uutils, which Ubuntu 26.04 has, ignores its operands and waits for all file systems.
+     */
+    public void syncFile(Path file) throws IOException {
+        try (FileChannel channel = system.open(file)) {
+            channel.force(true);
+        }
+    }
+
+    /** Like {@link #syncFile}, for the entries of a directory. */
+    public void syncDirectory(Path directory) throws IOException {
+        system.run(() -> AtomicFile.syncDirectory(directory));
     }
 }

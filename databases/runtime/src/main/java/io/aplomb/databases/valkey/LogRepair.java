@@ -62,11 +62,9 @@ record LogRepair(Instance instance) {
                             .formatted(file, tool, file));
         }
         Path copy = installation.data().resolve("appendonly.damaged");
-        shell(
-                "cp \"$1\" \"$2\" && sync \"$2\" && echo y | \"$0\" --fix \"$1\"",
-                tool,
-                file.toString(),
-                copy.toString());
+        shell("cp \"$0\" \"$1\"", file.toString(), copy.toString());
+        instance.installation().account().syncFile(copy);
+        shell("echo y | \"$0\" --fix \"$1\"", tool, file.toString());
         instance.environment()
                 .diverged(
                         "the damaged end of its append-only file was removed, and the file was saved as "
