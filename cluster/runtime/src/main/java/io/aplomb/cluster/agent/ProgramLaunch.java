@@ -183,14 +183,14 @@ final class ProgramLaunch {
             return new Command(executable, program, environment, wanted.directory(), log);
         }
         Map<String, String> carriers = new HashMap<>(Map.of("PATH", paths.searchPath()));
-        StringBuilder assignments = new StringBuilder("--");
+        // The env of uutils 0.8, which Ubuntu 26.04 has, needs -S and its text in one argument.
+        StringBuilder assignments = new StringBuilder("-S--");
         for (Map.Entry<String, String> each : environment.entrySet()) {
             String carrier = CARRIER + carriers.size();
             carriers.put(carrier, each.getKey() + '=' + each.getValue());
             assignments.append(" ${").append(carrier).append('}');
         }
-        arguments.addAll(
-                List.of("env", "-i", "-C", wanted.directory(), "-S", assignments.toString()));
+        arguments.addAll(List.of("env", "-i", "-C", wanted.directory(), assignments.toString()));
         if (name.contains("=")) {
             arguments.addAll(
                     List.of("/usr/bin/nice", "-n0", "--")); // env would take it for a variable

@@ -16,9 +16,12 @@ public final class CloneChecks {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** The files of a running server come and go, so the exit code of du means nothing. */
+    /**
+     * The files of a running server come and go, so the exit code of du means nothing. The df of
+     * uutils has no option -m.
+     */
     private static final String MEASURE =
-            "du -sxm --exclude=\"$2\" -- \"$1/\" 2>/dev/null | cut -f1; df -m --output=avail,target -- \"$1/\" | tail -n 1";
+            "du -sxm --exclude=\"$2\" -- \"$1/\" 2>/dev/null | cut -f1; df -B1M --output=avail,target -- \"$1/\" | tail -n 1";
 
     private CloneChecks() {}
 

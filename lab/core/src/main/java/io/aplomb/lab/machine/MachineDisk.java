@@ -37,7 +37,7 @@ public final class MachineDisk {
     private static final String RESERVATION = "reservation";
     private static final String LIMIT =
             """
-            rm -f "$0"; free=$(df -m --output=avail "${0%/*}" | tail -n 1)
+            rm -f "$0"; free=$(df -B1M --output=avail "${0%/*}" | tail -n 1)
             [ "$free" -le "$1" ] || fallocate -l "$((free - $1))M" "$0"
             sync -f "${0%/*}"
             """;

@@ -117,8 +117,9 @@ final class LocalSystem {
             int former = (int) Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS);
             if (former != 0 && former != owner.uid()) {
                 throw new IOException(
-                        "the restored files belong to the user number %d, but %s has %d here; run 'chown -hR --from=%1$d %2$s: %4$s', and repeat the rebuild"
-                                .formatted(former, owner.name(), owner.uid(), directory));
+                        "the restored files belong to the user number %d, but %s has %d here; run 'chown -hR --from=%1$d %2$s:%5$d %4$s', and repeat the rebuild"
+                                .formatted(
+                                        former, owner.name(), owner.uid(), directory, owner.gid()));
             }
         }
         own(directory, request.accounts());

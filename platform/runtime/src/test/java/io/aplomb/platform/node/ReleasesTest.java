@@ -388,7 +388,7 @@ class ReleasesTest {
                                 LocalSystem.own(
                                         new MachineClient.Ownership(
                                                 uploads, List.of("nobody"), true)))
-                .hasMessageContaining("chown -hR --from=900 nobody: " + uploads);
+                .hasMessageContaining("chown -hR --from=900 nobody:65534 " + uploads);
         assertThat(Files.getAttribute(uploads, "unix:uid")).isEqualTo(900);
     }
 
