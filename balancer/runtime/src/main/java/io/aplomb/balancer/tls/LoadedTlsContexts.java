@@ -461,14 +461,21 @@ public final class LoadedTlsContexts implements TlsContexts {
      * placeholder.
      */
     public @Nullable Validity validity(String file) {
+        X509Certificate own = issued(file);
+        return own == null
+                ? null
+                : new Validity(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+    }
+
+    /** Returns a loaded certificate, or null if it is absent or a temporary placeholder. */
+    public @Nullable X509Certificate issued(String file) {
         PemBundle bundle = files.certificates().get(file);
         if (bundle == null
                 || bundle.certificates().isEmpty()
                 || !StartupFiles.exists(Path.of(file))) {
             return null;
         }
-        X509Certificate own = bundle.certificates().getFirst();
-        return new Validity(own.getNotBefore().toInstant(), own.getNotAfter().toInstant());
+        return bundle.certificates().getFirst();
     }
 
     /** Returns the loaded certificates that expire first. */

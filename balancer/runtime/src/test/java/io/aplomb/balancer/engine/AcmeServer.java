@@ -6,6 +6,7 @@ import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 final class AcmeServer implements AutoCloseable {
 
     private final int port = Ports.free();
+    private final int managementPort = Ports.free();
     private final Process dnsServer;
     private final Process authority;
 
@@ -29,20 +31,26 @@ final class AcmeServer implements AutoCloseable {
      * @param tlsPort the port on which it validates TLS-ALPN challenges
      */
     AcmeServer(Path directory, int httpPort, int tlsPort) throws Exception {
+        this(RequiredTool.path("pebble"), directory, httpPort, tlsPort);
+    }
+
+    /** Starts a particular version of the CA. */
+    AcmeServer(Path program, Path directory, int httpPort, int tlsPort) throws Exception {
         int namePort = Ports.free();
         String certificate = ServerUnderTest.certificate("self-pkcs8.pem");
         Path config = directory.resolve("pebble.json");
         Files.writeString(
                 config,
                 """
-                {"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:0",
+                {"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:%d",
                   "certificate": "%s", "privateKey": "%s", "httpPort": %d, "tlsPort": %d}}
                 """
-                        .formatted(port, certificate, certificate, httpPort, tlsPort));
+                        .formatted(
+                                port, managementPort, certificate, certificate, httpPort, tlsPort));
         this.dnsServer =
                 start(
                         directory,
-                        "pebble-challtestsrv",
+                        RequiredTool.path("pebble-challtestsrv"),
                         List.of(
                                 "-defaultIPv6",
                                 "",
@@ -59,7 +67,7 @@ final class AcmeServer implements AutoCloseable {
         this.authority =
                 start(
                         directory,
-                        "pebble",
+                        program,
                         List.of(
                                 "-config",
                                 config.toString(),
@@ -69,9 +77,9 @@ final class AcmeServer implements AutoCloseable {
         awaitPort(authority, port);
     }
 
-    private static Process start(Path directory, String program, List<String> arguments)
+    private static Process start(Path directory, Path program, List<String> arguments)
             throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(RequiredTool.path(program).toString());
+        ProcessBuilder builder = new ProcessBuilder(program.toString());
         builder.command().addAll(arguments);
         builder.environment()
                 .putAll(
@@ -83,7 +91,7 @@ final class AcmeServer implements AutoCloseable {
                                 "PEBBLE_AUTHZREUSE",
                                 "100"));
         return builder.redirectErrorStream(true)
-                .redirectOutput(directory.resolve(program + ".log").toFile())
+                .redirectOutput(directory.resolve(program.getFileName() + ".log").toFile())
                 .start();
     }
 
@@ -101,6 +109,11 @@ final class AcmeServer implements AutoCloseable {
 
     String directory() {
         return "https://localhost:" + port + "/dir";
+    }
+
+    /** Returns the address of an operation of Pebble's own management interface. */
+    URI management(String operation) {
+        return URI.create("https://localhost:%d/%s/".formatted(managementPort, operation));
     }
 
     /** Returns the path of the certificate to trust for the CA's own TLS endpoint. */

@@ -3,7 +3,6 @@ package io.aplomb.balancer.tls.acme;
 import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
 import io.aplomb.balancer.model.AcmeCertificate;
-import io.aplomb.balancer.model.HttpClientSettings;
 import io.aplomb.balancer.tls.KeyFile;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
@@ -16,10 +15,12 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
@@ -32,6 +33,8 @@ import org.shredzone.acme4j.challenge.Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
 import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
 
 /**
  * One ACME order (RFC 8555), from looking up the account to downloading the certificate. Blocks the
@@ -58,8 +61,19 @@ final class CertificateOrder {
     private final AcmeAuthority authority;
     private final ChallengeResponses responses;
     private final SharedOrder shared;
+    private final @Nullable X509Certificate replaced;
 
-    CertificateOrder(AcmeCertificate wanted, ChallengeResponses responses, SharedOrder shared) {
+    /**
+     * Prepares an order.
+     *
+     * @param replaced the certificate to renew, if the authority has named a window for it
+     */
+    CertificateOrder(
+            AcmeCertificate wanted,
+            ChallengeResponses responses,
+            SharedOrder shared,
+            @Nullable X509Certificate replaced) {
+        this.replaced = replaced;
         this.responses = responses;
         this.shared = shared;
         this.wanted = wanted;
@@ -73,20 +87,12 @@ final class CertificateOrder {
      */
     String place()
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
-        HttpClientSettings client = authority.client();
-        Session session = new Session(authority.directory(), new TrustingProvider(client));
-        if (client.resolvers() == null && client.prefersV4() == null) {
-            return place(session);
-        }
-        try (ResolvingTunnel tunnel = new ResolvingTunnel(client)) {
-            session.networkSettings().setProxySelector(tunnel);
-            return place(session);
-        }
+        return AuthoritySession.with(authority, this::place);
     }
 
     private String place(Session session)
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
-        Order order = account(session).newOrder().domains(wanted.domains()).create();
+        Order order = create(account(session));
         for (Authorization name : order.getAuthorizations()) {
             if (name.getStatus() != Status.VALID) {
                 switch (authority.challenge()) {
@@ -100,6 +106,24 @@ final class CertificateOrder {
         order.execute(keys);
         expect(await(order, Status.VALID), Status.VALID, order, "the certificate");
         return Pem.of(order.getCertificate().getCertificateChain(), keys.getPrivate());
+    }
+
+    /**
+     * Creates the order. One that names the certificate which it replaces can be exempt from rate
+     * limits (RFC 9773 section 5). The authority refuses that name if the account of another
+     * balancer has ordered the certificate, or if an earlier order has named it.
+     */
+    private Order create(Account account) throws AcmeException {
+        if (replaced != null) {
+            try {
+                return account.newOrder().domains(wanted.domains()).replaces(replaced).create();
+            } catch (AcmeRateLimitedException limited) {
+                throw limited;
+            } catch (AcmeServerException _) {
+                // A plain order has the same result, or reports the reason.
+            }
+        }
+        return account.newOrder().domains(wanted.domains()).create();
     }
 
     /**

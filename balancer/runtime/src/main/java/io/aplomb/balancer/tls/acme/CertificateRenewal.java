@@ -6,6 +6,7 @@ import io.aplomb.balancer.tls.LoadedTlsContexts.Validity;
 import io.aplomb.balancer.tls.acme.AcmeReport.Challenge;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,6 +37,9 @@ final class CertificateRenewal {
     private LoadedTlsContexts contexts;
     private RenewalPlan plan;
     private boolean running;
+
+    /** When to ask the authority for its {@link RenewalWindow}. */
+    private Instant windowDue = Instant.EPOCH;
 
     /** The challenges in {@link #responsesForOthers}. */
     private List<Challenge> answered = List.of();
@@ -181,7 +185,9 @@ final class CertificateRenewal {
     private void run() {
         try {
             while (true) {
-                awaitDue();
+                while (!awaitDue()) {
+                    requestWindow();
+                }
                 orderPermits.acquire();
                 try {
                     shared.begin();
@@ -198,13 +204,58 @@ final class CertificateRenewal {
         }
     }
 
-    private synchronized void awaitDue() throws InterruptedException {
-        Duration remaining = Duration.between(clock.instant(), plan.due());
-        while (remaining.isPositive()) {
-            wait(Math.min(remaining.toMillis() + 1, LONGEST_WAIT.toMillis()));
-            remaining = Duration.between(clock.instant(), plan.due());
+    /** Waits until an order is due, and returns true, or until the window is, and returns false. */
+    private synchronized boolean awaitDue() throws InterruptedException {
+        for (Instant now = clock.instant(); plan.due().isAfter(now); now = clock.instant()) {
+            if (!windowDue.isAfter(now)) {
+                windowDue = now.plus(RenewalWindow.USUAL_INTERVAL);
+                return false;
+            }
+            Instant next = windowDue.isBefore(plan.due()) ? windowDue : plan.due();
+            wait(Math.min(Duration.between(now, next).toMillis() + 1, LONGEST_WAIT.toMillis()));
         }
         running = true;
+        return true;
+    }
+
+    /** Asks for the renewal window. Without an answer, the schedule stays as it is. */
+    private void requestWindow() throws InterruptedException {
+        X509Certificate own = issued();
+        if (own == null) {
+            return;
+        }
+        try {
+            AuthoritySession.with(
+                            certificate.authority(), session -> RenewalWindow.request(session, own))
+                    .ifPresent(window -> follow(window, own));
+        } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException failed) {
+            LOG.info(
+                    "{}: the authority has named no renewal window: {}",
+                    certificate.file(),
+                    reason(failed));
+        }
+    }
+
+    private synchronized void follow(RenewalWindow window, X509Certificate subject) {
+        if (subject.equals(issued())) { // The cluster's certificate may have arrived meanwhile.
+            Instant before = plan.due();
+            plan = plan.suggesting(window.timeFor(subject.getSerialNumber()));
+            windowDue = window.nextRequest(clock.instant());
+            if (plan.due().isBefore(before)) {
+                LOG.info(
+                        "{}: the authority advances the renewal to {}",
+                        certificate.file(),
+                        plan.due());
+            }
+        }
+    }
+
+    private synchronized @Nullable X509Certificate issued() {
+        return contexts.issued(certificate.file());
+    }
+
+    private synchronized @Nullable X509Certificate replaced() {
+        return plan.suggested() == null ? null : issued();
     }
 
     /** Returns false if the cluster's certificate has arrived in the meantime. */
@@ -217,7 +268,7 @@ final class CertificateRenewal {
         String file = certificate.file();
         try {
             LOG.info("{}: asking {} for a certificate", file, certificate.authority().name());
-            String pem = new CertificateOrder(certificate, responses, shared).place();
+            String pem = new CertificateOrder(certificate, responses, shared, replaced()).place();
             install(pem);
             shared.offer(pem);
             LOG.info("{}: a new certificate is in use", file);
@@ -238,6 +289,8 @@ final class CertificateRenewal {
     private synchronized void install(String pem) throws IOException, GeneralSecurityException {
         contexts.renew(certificate.file(), pem);
         finishAttempt(planned(contexts).issuedAt(clock.instant()));
+        // An authority that wanted every new certificate replaced would cause a flood of orders.
+        windowDue = clock.instant().plus(RenewalWindow.USUAL_INTERVAL);
     }
 
     private static String reason(Throwable failed) {

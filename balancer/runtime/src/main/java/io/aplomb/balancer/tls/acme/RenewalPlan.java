@@ -11,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param until end of its validity
  * @param failures number of consecutive failed attempts
  * @param notBefore earliest time of the next attempt, set by backoff or by the authority
+ * @param suggested the time in the authority's renewal window; null if it has named none
  */
 record RenewalPlan(
-        @Nullable Instant from, Instant until, int failures, @Nullable Instant notBefore) {
+        @Nullable Instant from,
+        Instant until,
+        int failures,
+        @Nullable Instant notBefore,
+        @Nullable Instant suggested) {
 
     /** A certificate is renewed when one third of its lifetime remains: 30 of 90 days, 2 of 6. */
     private static final int REMAINING_LIFETIME_DIVISOR = 3;
@@ -32,22 +37,31 @@ record RenewalPlan(
 
     /** Returns the schedule for an existing certificate. */
     static RenewalPlan of(Instant from, Instant until) {
-        return new RenewalPlan(from, until, 0, null);
+        return new RenewalPlan(from, until, 0, null, null);
     }
 
     /** Returns the schedule for a certificate that has never been issued. */
     static RenewalPlan first() {
-        return new RenewalPlan(null, Instant.EPOCH, 0, null);
+        return new RenewalPlan(null, Instant.EPOCH, 0, null, null);
     }
 
     Instant due() {
-        Instant wanted =
+        Instant usual =
                 from == null
                         ? Instant.EPOCH
                         : until.minus(
                                 Duration.between(from, until)
                                         .dividedBy(REMAINING_LIFETIME_DIVISOR));
+        Instant wanted = suggested != null && suggested.isBefore(usual) ? suggested : usual;
         return notBefore != null && notBefore.isAfter(wanted) ? notBefore : wanted;
+    }
+
+    /**
+     * Returns the schedule with the authority's suggestion. That can only advance the renewal, so
+     * that a wrong answer cannot let the certificate expire. A backoff still applies.
+     */
+    RenewalPlan suggesting(Instant time) {
+        return new RenewalPlan(from, until, failures, notBefore, time);
     }
 
     /**
@@ -63,7 +77,8 @@ record RenewalPlan(
                 from,
                 until,
                 failures + 1,
-                retryAfter != null && retryAfter.isAfter(next) ? retryAfter : next);
+                retryAfter != null && retryAfter.isAfter(next) ? retryAfter : next,
+                suggested);
     }
 
     /**
@@ -71,11 +86,13 @@ record RenewalPlan(
      * certificate is due immediately; a minimum interval then prevents a flood of orders.
      */
     RenewalPlan issuedAt(Instant now) {
-        return due().isAfter(now) ? this : new RenewalPlan(from, until, 0, now.plus(MIN_INTERVAL));
+        return due().isAfter(now)
+                ? this
+                : new RenewalPlan(from, until, 0, now.plus(MIN_INTERVAL), suggested);
     }
 
     /** Returns a schedule that is due immediately, for a manual renewal. */
     RenewalPlan dueNow() {
-        return new RenewalPlan(null, until, failures, null);
+        return new RenewalPlan(null, until, failures, null, suggested);
     }
 }

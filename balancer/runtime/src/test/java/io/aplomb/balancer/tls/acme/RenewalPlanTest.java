@@ -2,8 +2,10 @@ package io.aplomb.balancer.tls.acme;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RenewalPlanTest {
@@ -16,6 +18,34 @@ class RenewalPlanTest {
                 .isEqualTo(START.plus(Duration.ofDays(60)));
         assertThat(RenewalPlan.of(START, START.plus(Duration.ofDays(6))).due())
                 .isEqualTo(START.plus(Duration.ofDays(4)));
+    }
+
+    @Test
+    void suggestionOfTheAuthority_onlyAdvancesTheRenewal_andKeepsTheBackoff() {
+        RenewalPlan plan = RenewalPlan.of(START, START.plus(Duration.ofDays(90)));
+        Instant early = START.plus(Duration.ofDays(10));
+
+        assertThat(plan.suggesting(early).due()).isEqualTo(early);
+        assertThat(plan.suggesting(early).suggesting(START.plus(Duration.ofDays(95))).due())
+                .isEqualTo(plan.due());
+        assertThat(plan.suggesting(early).failed(early, null).suggesting(START).due())
+                .isEqualTo(early.plus(Duration.ofMinutes(5)));
+    }
+
+    @Test
+    void window_spreadsTheRenewals_andBoundsTheTimeOfTheNextRequest() {
+        Instant end = START.plus(Duration.ofDays(2));
+        RenewalWindow window = new RenewalWindow(START, end, null);
+
+        assertThat(LongStream.range(0, 20).mapToObj(BigInteger::valueOf).map(window::timeFor))
+                .doesNotHaveDuplicates()
+                .allMatch(time -> !time.isBefore(START) && time.isBefore(end));
+        assertThat(window.timeFor(BigInteger.TEN)).isEqualTo(window.timeFor(BigInteger.TEN));
+        assertThat(window.nextRequest(START)).isEqualTo(START.plus(Duration.ofHours(6)));
+        assertThat(new RenewalWindow(START, end, START).nextRequest(START))
+                .isEqualTo(START.plusSeconds(60));
+        assertThat(new RenewalWindow(START, end, end).nextRequest(START))
+                .isEqualTo(START.plus(Duration.ofDays(1)));
     }
 
     @Test
