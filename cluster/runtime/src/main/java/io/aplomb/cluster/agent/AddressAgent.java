@@ -3,6 +3,7 @@ package io.aplomb.cluster.agent;
 import io.aplomb.base.net.HostAddress;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.watchdog.LeasedResource;
+import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.netlink.InterfaceAddress;
 import io.aplomb.linux.netlink.Link;
@@ -36,6 +37,7 @@ final class AddressAgent implements ResourceAgent {
     private static final Logger LOG = LoggerFactory.getLogger(AddressAgent.class);
 
     private final GratuitousArpSender arpSender;
+    private final MoveRepetitions repetitions = new MoveRepetitions(SystemClock::nowMs);
 
     AddressAgent(GratuitousArpSender arpSender) {
         this.arpSender = arpSender;
@@ -53,6 +55,7 @@ final class AddressAgent implements ResourceAgent {
         if (AddressMove.run(context) instanceof Failure failure) {
             return failure;
         }
+        repetitions.plan(context.call());
         try (Network network = Network.open()) {
             return start(network, wanted);
         }
@@ -60,6 +63,7 @@ final class AddressAgent implements ResourceAgent {
 
     @Override
     public ActionResult stop(AgentContext context) throws IOException {
+        repetitions.cancel(context.call());
         IpAddress ip = IpAddress.parse(context.call().parameter("ip", ""));
         long drainMs = AddressParameters.drainMs(context.call()).orElse(0);
         try (Network network = Network.open();
@@ -77,7 +81,11 @@ final class AddressAgent implements ResourceAgent {
     @Override
     public MonitorResult monitor(AgentContext context) throws IOException {
         try (Network network = Network.open()) {
-            return monitor(network, AddressParameters.of(context.call()));
+            MonitorResult result = monitor(network, AddressParameters.of(context.call()));
+            if (result instanceof MonitorResult.Running) {
+                boolean _ = repetitions.startDue(context);
+            }
+            return result;
         }
     }
 
