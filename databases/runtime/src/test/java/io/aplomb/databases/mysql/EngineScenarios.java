@@ -688,9 +688,9 @@ abstract class EngineScenarios {
         assumeTrue(Account.of("mysql").switched(), "needs a second user");
         TestNode node = nodes.get(2);
         node.server().stop();
-        Path program = Files.copy(Path.of("/bin/sleep"), node.data().resolveSibling("mysqld"));
+        Path program = Files.copy(Path.of("/bin/sh"), node.data().resolveSibling("mysqld"));
         Process impostor =
-                new ProcessBuilder(program.toString(), "600")
+                new ProcessBuilder(program.toString(), "-c", "read line")
                         .directory(node.data().toFile())
                         .start();
         try {
