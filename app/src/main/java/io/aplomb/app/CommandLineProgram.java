@@ -27,7 +27,6 @@ import io.aplomb.host.logging.Logging;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.process.StateDirectory;
-import io.aplomb.host.process.ThisComputer;
 import io.aplomb.host.text.MessageLanguage;
 import io.aplomb.lab.cli.LabCommand;
 import io.aplomb.lab.cli.LabEvents;
@@ -40,6 +39,7 @@ import io.aplomb.platform.cli.DataCommands;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformCommands;
 import io.aplomb.platform.cli.PlatformSpec;
+import io.aplomb.platform.cli.PortableCommands;
 import io.aplomb.platform.cli.RotateCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -80,7 +80,7 @@ final class CommandLineProgram {
     private static final int FAILED = 1;
     private static final String COMPLETION = "completion";
     private static final String VERSION = "--version";
-    private static final String LOG_FORMAT = "--log-format";
+    private static final String LOG_FORMAT = LogFormat.OPTION;
 
     /** The commands that {@link #execute} runs, apart from those of {@link PlatformSpec}. */
     private static final List<String> PARSED_HERE =
@@ -102,9 +102,6 @@ final class CommandLineProgram {
                     DemoCommand.NAME,
                     DemoCommand.SERVER,
                     DemoCommand.PLATFORM);
-
-    /** The commands that run on any system, like those that work through {@code ssh}. */
-    private static final Set<String> PORTABLE = Set.of("init", COMPLETION);
 
     private final Map<String, ToIntFunction<List<String>>> foreign;
     private final ToIntFunction<Arguments> daemon;
@@ -208,8 +205,8 @@ final class CommandLineProgram {
     private int parse(List<String> all) {
         int index = commandIndex(all.toArray(new String[0]));
         try {
-            if (index >= 0 && !ThisComputer.isLinux()) {
-                requirePortable(all.subList(index, all.size()));
+            if (index >= 0) {
+                PortableCommands.check(all.subList(index, all.size()), this::names);
             }
             if (index == 0 && foreign.containsKey(all.getFirst())) {
                 // These commands set up their own logging, and the start-up time of some matters.
@@ -229,43 +226,12 @@ final class CommandLineProgram {
                 (help ? out : err).print(CommandOverview.text(listedNames()));
                 return help ? OK : FAILED;
             }
-            Logging.use(logFormat(options.value(LOG_FORMAT, "human")));
+            Logging.use(LogFormat.named(options.value(LOG_FORMAT, "human")));
             return command(all.get(index), all.subList(index + 1, all.size()));
         } catch (UsageException invalid) {
             err.println("Error: " + invalid.getMessage());
             return FAILED;
         }
-    }
-
-    /** Fails unless a command line that runs on this computer needs nothing of Linux. */
-    private void requirePortable(List<String> line) throws UsageException {
-        String name = line.getFirst();
-        if (PORTABLE.contains(name)
-                || !names().contains(name)
-                || (CommandTable.has(name) && Arguments.asksForHelp(line))
-                || (CommandTable.has(name)
-                        && line.size() == 1
-                        && !name.equals(STATUS)
-                        && CommandTable.get(name).needsSubcommand())
-                || (name.equals("plan") && line.contains(PlatformSpec.OFFLINE))) {
-            return;
-        }
-        throw new UsageException(
-                "on this computer, 'aplomb %s' needs Linux".formatted(name),
-                Invocation.supports(line)
-                        ? List.of(
-                                "to run it on the machines, use the directory of platform.yaml, or add --file FILE")
-                        : List.of());
-    }
-
-    private static LogFormat logFormat(String name) throws UsageException {
-        for (LogFormat format : LogFormat.values()) {
-            if (format.name().equalsIgnoreCase(name)) {
-                return format;
-            }
-        }
-        throw new UsageException(
-                "%s takes human or json, not '%s'".formatted(LOG_FORMAT, name), List.of());
     }
 
     private int command(String name, List<String> line) throws UsageException {

@@ -76,11 +76,7 @@ public final class Main {
         try {
             return run(arguments, System.getenv(), out, err);
         } catch (OutOfMemoryError exhausted) {
-            // The memory that a configuration needs does not follow from its size. It is free again
-            // here.
-            err.printf(
-                    "Error: out of memory (%s); the limit of the heap is %d MB%n  for a larger configuration, add -XmxSIZE to APLOMB_JAVA_OPTS%n",
-                    exhausted.getMessage(), Runtime.getRuntime().maxMemory() >> 20);
+            err.println(HeapLimiter.describe(exhausted));
             return 1;
         }
     }

@@ -1,6 +1,5 @@
 package io.aplomb.app;
 
-import io.aplomb.host.process.ThisComputer;
 import io.aplomb.lab.cli.LabPlatforms;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.SshTarget;
@@ -35,12 +34,7 @@ record TargetDispatch(
     }
 
     private int run(Invocation invocation) throws IOException, InterruptedException {
-        Target target = Target.of(invocation, environment, Path.of(""));
-        if ((target == Target.LAB || target == Target.TEMPORARY_LAB) && !ThisComputer.isLinux()) {
-            throw new IOException(
-                    "this command uses a lab on this computer, and a lab needs Linux");
-        }
-        return switch (target) {
+        return switch (Target.of(invocation, environment, Path.of(""))) {
             case HERE -> parser.applyAsInt(invocation.localArguments());
             case SSH -> new SshTarget(environment, out, err).run(invocation);
             case LAB -> new LabPlatforms(environment, out, err).run(invocation);

@@ -28,6 +28,15 @@ public final class HeapLimiter {
         new Loop("heap-limiter", limiter::run, () -> INTERVAL_MS).start();
     }
 
+    /**
+     * Returns the message for a command that has run out of memory. The memory that a configuration
+     * needs does not follow from its size, so no limit of the input can prevent that.
+     */
+    public static String describe(OutOfMemoryError exhausted) {
+        return "Error: out of memory (%s); the limit of the heap is %d MB%n  for a larger configuration, add -XmxSIZE to APLOMB_JAVA_OPTS"
+                .formatted(exhausted.getMessage(), Runtime.getRuntime().maxMemory() >> 20);
+    }
+
     private void run() {
         if (isDue(Runtime.getRuntime().totalMemory())) {
             System.gc();

@@ -4,6 +4,7 @@ import io.aplomb.base.Suggestions;
 import io.aplomb.base.command.CommandTable;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.process.ThisComputer;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
@@ -45,6 +46,7 @@ public enum Target {
         if (invocation.asksForHelp() || lacksSubcommand(invocation)) {
             return HERE;
         } else if (invocation.restoresInLab()) {
+            requireLinux();
             return TEMPORARY_LAB;
         } else if (invocation.isUpgrade()) {
             if (invocation.lab().isPresent()) {
@@ -57,6 +59,7 @@ public enum Target {
                 throw new IOException(
                         "a browser cannot reach the console of a lab's machine; try: aplomb top --lab");
             }
+            requireLinux();
             return LAB;
         }
         Path path = directory.resolve(invocation.file());
@@ -71,6 +74,13 @@ public enum Target {
                         && invocation.machine().orElse(self).equals(self)
                         && (!invocation.readsFile() || own.get().nodes().contains(self));
         return here ? HERE : SSH;
+    }
+
+    private static void requireLinux() throws IOException {
+        if (!ThisComputer.isLinux()) {
+            throw new IOException(
+                    "this command uses a lab on this computer, and a lab needs Linux");
+        }
     }
 
     private static boolean lacksSubcommand(Invocation invocation) {
