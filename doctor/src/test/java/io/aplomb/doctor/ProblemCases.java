@@ -356,6 +356,7 @@ final class ProblemCases {
                         new CertificateFile(
                                 "/etc/site.pem",
                                 trouble,
+                                NOW_MS + (days - 45) * DAY_MS,
                                 NOW_MS + days * DAY_MS,
                                 named ? List.of("www.example.org") : List.of(),
                                 chain,
@@ -366,17 +367,21 @@ final class ProblemCases {
     }
 
     private void certificates() {
-        List<DetectedProblem> healthy = certificate("", 60, true, true, true, true);
+        List<DetectedProblem> healthy = certificate("", 40, true, true, true, true);
         add(
                 Problem.CERTIFICATE_UNUSABLE,
                 certificate("no certificate in it", 60, true, true, true, true),
                 healthy);
         add(Problem.CERTIFICATE_EXPIRED, certificate("", -2, true, true, true, true), healthy);
-        add(Problem.CERTIFICATE_EXPIRES, certificate("", 5, true, true, true, true), healthy);
-        add(Problem.CERTIFICATE_NAMES, certificate("", 60, false, true, true, true), healthy);
-        add(Problem.CERTIFICATE_CHAIN, certificate("", 60, true, false, true, true), healthy);
-        add(Problem.CERTIFICATE_KEY, certificate("", 60, true, true, false, true), healthy);
-        add(Problem.CERTIFICATE_UNREADABLE, certificate("", 60, true, true, true, false), healthy);
+        // A certificate of 45 days is renewed when it has 15 left.
+        add(
+                Problem.CERTIFICATE_EXPIRES,
+                certificate("", 11, true, true, true, true),
+                certificate("", 15, true, true, true, true));
+        add(Problem.CERTIFICATE_NAMES, certificate("", 40, false, true, true, true), healthy);
+        add(Problem.CERTIFICATE_CHAIN, certificate("", 40, true, false, true, true), healthy);
+        add(Problem.CERTIFICATE_KEY, certificate("", 40, true, true, false, true), healthy);
+        add(Problem.CERTIFICATE_UNREADABLE, certificate("", 40, true, true, true, false), healthy);
     }
 
     private List<DetectedProblem> proxy(String text) {

@@ -1,5 +1,6 @@
 package io.aplomb.doctor.check;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.doctor.facts.CertificateFile;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -10,12 +11,6 @@ import java.util.List;
 /** Checks that browsers will accept the proxy's certificates, now and in the near future. */
 public final class CertificateChecks {
     private static final long DAY_MS = 86_400_000;
-
-    /**
-     * Automatic renewal happens 30 days before expiry, so a certificate this close to expiry has
-     * missed it.
-     */
-    private static final long SOON_DAYS = 21;
 
     private CertificateChecks() {}
 
@@ -39,7 +34,8 @@ public final class CertificateChecks {
                 continue;
             }
             long leftDays = Math.floorDiv(certificate.untilMs() - nowMs, DAY_MS);
-            if (leftDays < SOON_DAYS) {
+            if (new CertificateStatus(file, certificate.fromMs(), certificate.untilMs())
+                    .needsRenewal(nowMs)) {
                 found.add(
                         DetectedProblem.of(
                                 leftDays < 0

@@ -6,6 +6,7 @@ import java.util.List;
  * A certificate that a proxy presents to clients.
  *
  * @param trouble why it is unusable; empty if it is usable
+ * @param fromMs the start of its validity, in epoch milliseconds
  * @param untilMs its expiry time, in epoch milliseconds
  * @param names the names it covers; empty if it has none that browsers use
  * @param chainEnds whether its chain leads to a certificate authority, or it is self-signed
@@ -16,6 +17,7 @@ import java.util.List;
 public record CertificateFile(
         String file,
         String trouble,
+        long fromMs,
         long untilMs,
         List<String> names,
         boolean chainEnds,

@@ -271,6 +271,7 @@ public final class FactGatherer {
         return new CertificateFile(
                 review.file(),
                 review.error(),
+                review.fromMs(),
                 review.untilMs(),
                 review.names(),
                 review.chainComplete(),

@@ -20,6 +20,7 @@ import javax.security.auth.x500.X500Principal;
  *
  * @param file the certificate file
  * @param error the reason why it is unusable; empty if it is usable
+ * @param fromMs start of its validity in milliseconds since the epoch
  * @param untilMs expiry time in milliseconds since the epoch
  * @param names the DNS names and addresses that it covers
  * @param chainComplete false if the chain refers to an issuer that is neither in the file nor in
@@ -29,6 +30,7 @@ import javax.security.auth.x500.X500Principal;
 public record CertificateReview(
         String file,
         String error,
+        long fromMs,
         long untilMs,
         List<String> names,
         boolean chainComplete,
@@ -71,7 +73,7 @@ public record CertificateReview(
 
     private static CertificateReview unusable(String file, Exception failed) {
         String reason = failed instanceof IOException ? failed.toString() : failed.getMessage();
-        return new CertificateReview(file, String.valueOf(reason), 0, List.of(), true, true);
+        return new CertificateReview(file, String.valueOf(reason), 0, 0, List.of(), true, true);
     }
 
     private static CertificateReview of(CertificateFiles.Identity identity) {
@@ -82,6 +84,7 @@ public record CertificateReview(
             return new CertificateReview(
                     identity.file().toString(),
                     "",
+                    leaf.getNotBefore().toInstant().toEpochMilli(),
                     leaf.getNotAfter().toInstant().toEpochMilli(),
                     names(leaf),
                     isChainComplete(chain.getLast()),

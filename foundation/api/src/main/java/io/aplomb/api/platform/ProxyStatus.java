@@ -1,5 +1,6 @@
 package io.aplomb.api.platform;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,17 @@ public record ProxyStatus(
     }
 
     /** A loaded certificate, with its period of validity in epoch milliseconds. */
-    public record CertificateStatus(String file, long fromMs, long untilMs) {}
+    public record CertificateStatus(String file, long fromMs, long untilMs) {
+        /** Automatic renewal begins with a third of the lifetime left, and comes first. */
+        private static final int LIFETIME_SHARE = 4;
+
+        private static final long MAX_NOTICE_MS = Duration.ofDays(21).toMillis();
+
+        /** Returns whether it has expired, or will so soon that its renewal is overdue. */
+        public boolean needsRenewal(long nowMs) {
+            return untilMs - nowMs < Math.min(MAX_NOTICE_MS, (untilMs - fromMs) / LIFETIME_SHARE);
+        }
+    }
 
     /**
      * Status of a cache. The counters start when the cache is created.
