@@ -198,13 +198,18 @@ final class HttpBlock {
                 }
             }
         }
+        // The hash code of a server would read the whole file for each of its locations.
         Map<List<Object>, Shared> groups = new LinkedHashMap<>();
         byAddress.forEach(
                 (address, addressServers) -> {
                     VirtualServer fallback =
                             fallbacks.getOrDefault(address, addressServers.getFirst());
                     groups.computeIfAbsent(
-                                    List.of(addressServers, fallback),
+                                    List.of(
+                                            addressServers.stream()
+                                                    .map(VirtualServer::number)
+                                                    .toList(),
+                                            fallback.number()),
                                     _ -> new Shared(new ArrayList<>(), addressServers, fallback))
                             .binds()
                             .add(binds.get(address));

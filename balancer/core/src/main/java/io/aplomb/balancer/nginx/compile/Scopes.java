@@ -78,6 +78,11 @@ final class Scopes {
         private final Map<List<Object>, Integer> indexes = new HashMap<>();
         private String serverName;
 
+        /**
+         * Whether the settings differ within a server. Finding that out reads all its locations.
+         */
+        private final Map<Integer, Boolean> varying = new HashMap<>();
+
         private Selection(Block fallback) {
             serverName = fallback.serverName();
             indexOf(fallback);
@@ -95,7 +100,9 @@ final class Scopes {
         /** Writes the rule for a location, unless the whole server has the same settings. */
         void enterLocation(
                 VirtualServer server, Location location, RuleCondition guard, SectionDraft rules) {
-            if (varies(server.level(), ScopeReader.inputs(server.level()))) {
+            if (varying.computeIfAbsent(
+                    server.number(),
+                    _ -> varies(server.level(), ScopeReader.inputs(server.level())))) {
                 select(
                         indexOf(new Block(serverName, location.level())),
                         guard,

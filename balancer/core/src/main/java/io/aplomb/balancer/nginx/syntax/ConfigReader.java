@@ -119,7 +119,10 @@ public final class ConfigReader {
                 return;
             }
             if (depth >= MAX_DEPTH) {
-                error(end.position(), "blocks are nested too deeply", "close some");
+                error(
+                        end.position(),
+                        "blocks are nested more than " + MAX_DEPTH + " deep",
+                        "close some");
                 tokens.forEachRemaining(_ -> {});
                 return;
             }
@@ -140,7 +143,11 @@ public final class ConfigReader {
             boolean isGlob = pattern.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
             for (String file : isGlob ? files.matching(pattern) : List.of(pattern)) {
                 if (++opened > MAX_FILES || depth >= MAX_DEPTH) {
-                    error(path.position(), "too many includes", "does a file include itself?");
+                    error(
+                            path.position(),
+                            "too many includes: the limits are %d files and %d levels"
+                                    .formatted(MAX_FILES, MAX_DEPTH),
+                            "does a file include itself?");
                     return;
                 }
                 switch (files.read(file)) {
