@@ -55,6 +55,13 @@ public abstract class ProcessHost implements VclHost {
         return read(name).or(() -> find(name, "", false).stream().findFirst());
     }
 
+    /** Returns why the file with exactly this path cannot be read, if it cannot. */
+    public final Optional<String> problem(String path) {
+        return sources.read(path) instanceof FileResolver.Content.Unreadable(String reason)
+                ? Optional.of(reason)
+                : Optional.empty();
+    }
+
     @Override
     public final SourceFile.Finder files() {
         return this::find;

@@ -136,18 +136,19 @@ public final class VarnishdRun {
         List<SourceFile> files = new ArrayList<>();
         options.value('b').ifPresent(backend -> files.add(programFor(backend)));
         for (String file : options.files) {
-            files.add(
-                    programs.source(file)
-                            .orElseThrow(
-                                    () ->
-                                            new CommandException(
-                                                    "cannot read the -f file '" + file + "'")));
+            files.add(programs.source(file).orElseThrow(() -> unreadable(programs, file)));
         }
         for (int i = 0; i < files.size(); i++) {
             String name = i == files.size() - 1 ? "boot" : "boot" + i;
             err.print(programs.load(name, files.get(i), Programs.State.AUTO));
             programs.use(name);
         }
+    }
+
+    private static CommandException unreadable(Programs programs, String file) {
+        return new CommandException(
+                "cannot read the -f file '%s'%s"
+                        .formatted(file, programs.problem(file).map(": "::concat).orElse("")));
     }
 
     private static SourceFile programFor(String backend) {

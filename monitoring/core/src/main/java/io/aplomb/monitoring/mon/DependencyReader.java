@@ -106,7 +106,7 @@ final class DependencyReader {
 
     private Dependency one() throws InvalidLineException {
         if (++depth > MAX_DEPTH) {
-            throw refusal("too many parentheses");
+            throw refusal("too many parentheses: the limit is " + MAX_DEPTH + " levels");
         }
         String first = token;
         advance();

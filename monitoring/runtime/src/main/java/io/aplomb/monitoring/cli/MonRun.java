@@ -10,6 +10,7 @@ import io.aplomb.host.process.Daemon;
 import io.aplomb.host.process.PidFile;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
+import io.aplomb.linux.SystemError;
 import io.aplomb.monitoring.cli.MonOptions.Option;
 import io.aplomb.monitoring.cli.MonOptions.UsageException;
 import io.aplomb.monitoring.model.MonitorConfig;
@@ -19,6 +20,7 @@ import io.aplomb.monitoring.node.NodeAttributes;
 import io.aplomb.monitoring.watch.Input;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +78,14 @@ public final class MonRun {
         } catch (UsageException e) {
             err.println(NAME + ": " + e.getMessage());
             err.println("see aplomb mon --help");
+            return FAILED;
+        } catch (FileSystemException e) {
+            err.println(
+                    "%s: %s: %s"
+                            .formatted(
+                                    NAME,
+                                    e.getFile(),
+                                    e.getReason() == null ? SystemError.reason(e) : e.getReason()));
             return FAILED;
         } catch (IOException e) {
             err.println(NAME + ": " + e);

@@ -70,7 +70,7 @@ final class MonRunTest {
                         "monitor htpp.monitor\n", "^~~~~~~~~~~~\n", "did you mean 'http.monitor'?")
                 .endsWith("aplomb mon: the configuration is refused; nothing was started\n");
         assertThat(run("-c", file + "x")).isEqualTo(1);
-        assertThat(output).contains("NoSuchFileException").contains(file + "x");
+        assertThat(output).contains("No such file or directory").contains(file + "x");
         assertThat(run("--colour", "red")).isEqualTo(1);
         assertThat(output).startsWith("aplomb mon: there is no option --colour; valid options: -a");
     }

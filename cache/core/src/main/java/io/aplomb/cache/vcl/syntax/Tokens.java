@@ -119,7 +119,9 @@ final class Tokens {
                 throw name.error("'" + file.name() + "' includes itself");
             }
             if (including.size() >= MAX_NESTING || files.size() >= MAX_FILES) {
-                throw name.error("too many included files");
+                throw name.error(
+                        "too many included files: the limits are %d files and %d levels"
+                                .formatted(MAX_FILES, MAX_NESTING));
             }
             expand(file, version);
         }
