@@ -31,6 +31,9 @@ record ShapeCheck(YamlReader yaml) {
 
     private static final int MAX_SHOWN_CHARS = 100;
 
+    /** The spellings of YAML 1.2, section 10.3.2. */
+    private static final Pattern FLAG = Pattern.compile("true|True|TRUE|false|False|FALSE");
+
     /** The line breaks, and what XML and therefore the cluster's configuration cannot hold. */
     private static final Pattern UNSUPPORTED =
             Pattern.compile(
@@ -46,7 +49,12 @@ record ShapeCheck(YamlReader yaml) {
         return switch (shape) {
             case Shape.Text text -> text(what, node, text);
             case Shape.Scalar _ -> text(what, node, SCALAR);
-            case Shape.Flag _ -> choice(what, node, List.of("true", "false"));
+            case Shape.Flag _ ->
+                    scalar(
+                            what,
+                            node,
+                            FLAG.asMatchPredicate(),
+                            text -> Suggestions.advice(text, List.of("true", "false")));
             case Shape.Choice(List<String> labels) -> choice(what, node, labels);
             case Shape.Count count -> count(what, node, count);
             case Shape.Many(Shape.Text item) -> many(what, node, item);

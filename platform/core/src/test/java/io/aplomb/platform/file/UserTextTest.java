@@ -124,6 +124,12 @@ class UserTextTest {
     }
 
     @Test
+    void flag_canHaveTheCapitalsThatYamlAllows() {
+        assertThat(compile(FILE.formatted("single: True")).instances().getFirst().isSingle())
+                .isTrue();
+    }
+
+    @Test
     void webhookThatIsNoUrl_isRefused() {
         assertThat(
                         errors(
