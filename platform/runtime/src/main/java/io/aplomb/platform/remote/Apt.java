@@ -57,7 +57,8 @@ record Apt(Ssh ssh) {
                                     + " case $version in '') continue;; '(none)') simulate $each || continue;; esac;"
                                     + " echo \"candidate $each $version\"; done;"
                                     + " if simulate \"$@\"; then grep '^Inst ' $d/log || true;"
-                                    + " else grep -E '^E: | : ' $d/log | sed 's/^ */conflict /'; fi")
+                                    + " else echo conflict \"$(grep -E '^E: | : |^ +[0-9]+[.] ' $d/log"
+                                    + " | tail -n 3 | tr -s ' \\n' ' ')\"; fi")
                             .formatted(EXACT, INSTALL_OPTIONS);
 
     /** What apt would do for a list of packages. */
@@ -91,7 +92,9 @@ record Apt(Ssh ssh) {
         }
 
         private Optional<String> first(String key) {
-            return Optional.of(RemoteMachine.value(lines, key)).filter(each -> !each.isEmpty());
+            return Optional.of(RemoteMachine.value(lines, key))
+                    .map(String::strip)
+                    .filter(each -> !each.isEmpty());
         }
     }
 
