@@ -275,6 +275,7 @@ final class GaleraProcess {
 
     private List<String> command() throws IOException, InterruptedException {
         Path credentials = writeCredentials();
+        instance.extendProfile();
         List<String> command = installation.serverCommand(writeOptionFile(credentials));
         command.addAll(new ParameterOptions(instance).options());
         command.addAll(instance.addressOptions());

@@ -30,7 +30,6 @@ record Installation(
         List<String> defaults,
         Map<String, String> configured,
         Path data) {
-    private static final Path PACKAGE_DATA = Path.of("/var/lib/mysql");
     private static final String NO_DEFAULTS = "--no-defaults";
     private static final int NO_GROUP = 65534;
 
@@ -58,10 +57,18 @@ record Installation(
                 environment.path(Option.CONFIGURATION_FILE).stream()
                         .map(file -> "--defaults-file=" + file)
                         .toList();
+        for (Path file : environment.path(Option.CONFIGURATION_FILE).stream().toList()) {
+            AppArmorProfile.admit(server, List.of(AppArmorProfile.file(file, "r")));
+        }
         Map<String, String> configured = options(account, server, defaults);
-        Path usual = Path.of(configured.getOrDefault("datadir", PACKAGE_DATA.toString()));
-        Path data = environment.path(Option.DATA_DIRECTORY).orElse(usual);
-        return defaults.isEmpty() && !data.equals(usual)
+        Optional<Path> chosen = environment.path(Option.DATA_DIRECTORY);
+        Optional<Path> usual = Optional.ofNullable(configured.get("datadir")).map(Path::of);
+        if (usual.isEmpty()
+                && chosen.map(each -> each.startsWith(PackageData.PARENT)).orElse(true)) {
+            usual = Optional.of(PackageData.find(PackageData.PARENT, server));
+        }
+        Path data = chosen.isPresent() ? chosen.get() : usual.orElseThrow();
+        return defaults.isEmpty() && !usual.equals(Optional.of(data))
                 ? new Installation(
                         account, directories, server, List.of(NO_DEFAULTS), Map.of(), data)
                 : new Installation(account, directories, server, defaults, configured, data);

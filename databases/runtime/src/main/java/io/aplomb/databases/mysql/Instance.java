@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -257,9 +258,18 @@ final class Instance {
         disconnect();
         disableService();
         createSocketDirectory();
+        extendProfile();
         configured = installation.readOptionFiles();
         new SelfRepair(this).removeBlankCoordinatorLog();
         environment.processes().start(installation.account(), withTemporaryDirectory(command));
+    }
+
+    /** Lets a server that AppArmor confines use its data, the siblings of that, and its log. */
+    void extendProfile() throws IOException, InterruptedException {
+        List<String> rules = new ArrayList<>(AppArmorProfile.directory(data.path()));
+        rules.addAll(AppArmorProfile.directories(installation.sibling("aplomb")));
+        rules.add(AppArmorProfile.file(environment.processes().log(), "w"));
+        AppArmorProfile.admit(installation.server(), rules);
     }
 
     /**

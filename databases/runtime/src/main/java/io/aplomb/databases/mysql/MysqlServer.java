@@ -68,6 +68,7 @@ public final class MysqlServer implements DatabaseServer {
             instance.environment().progress("creating the data directory");
             data.account().createDirectory(data.path());
             data.account().own(data.path());
+            instance.extendProfile();
             instance.dialect().createSystemTables(data.path());
             data.sync();
         }

@@ -169,6 +169,7 @@ final class Rebuild {
     private Path copy(Upstream upstream, Session primary) throws IOException, InterruptedException {
         ScratchServer scratch = instance.scratch();
         Dialect dialect = instance.dialect();
+        instance.extendProfile();
         account.run("mkdir", "-m", "700", scratch.data().toString());
         Optional<String> position =
                 dialect instanceof MariadbDialect

@@ -23,7 +23,14 @@ final class RestoredServer implements AutoCloseable {
     private final TemporaryServer server;
 
     /** Starts the server. The machine's option files must not lead it to the files of another. */
-    RestoredServer(Installation installation, Path work, Path data, List<String> engineOptions) {
+    RestoredServer(Installation installation, Path work, Path data, List<String> engineOptions)
+            throws IOException, InterruptedException {
+        for (Path each : List.of(work, data)) {
+            // The profiles admit temporary files, whose changing paths would fill them.
+            if (!each.startsWith("/var/tmp") && !each.startsWith("/tmp")) {
+                AppArmorProfile.admit(installation.server(), AppArmorProfile.directory(each));
+            }
+        }
         List<String> options = new ArrayList<>(engineOptions);
         options.add("--tmpdir=" + work);
         this.account = installation.account();
