@@ -35,10 +35,20 @@ import java.util.Objects;
  * <p>Of TCP, it drops only the first packet of a connection. It thus needs no connection tracking,
  * and ignores an outgoing connection whose local port has the number of an internal one. A packet
  * that it accepts must still pass the machine's other tables.
+ *
+ * <p>Each packet for this machine is checked both before and after destination NAT. Docker
+ * publishes a port by translating it to a container's address, and such a packet never reaches the
+ * input hook. Another rule may instead translate a public port to an internal one.
  */
 final class FirewallTable {
     private static final String TABLE = "aplomb-platform";
     private static final String INPUT = "input";
+    private static final String PREROUTING = "prerouting";
+    private static final String PORTS = "ports";
+
+    /** Destination NAT has the priority -100 (nft(8), CHAINS), also for iptables. */
+    private static final int BEFORE_TRANSLATION = -110;
+
     private static final Register VALUE = new Register(0);
     private static final Expression ACCEPT = new Decide(new Verdict.Accept());
     private static final int LOOPBACK_INDEX = 1;
@@ -100,31 +110,16 @@ final class FirewallTable {
         Batch batch =
                 new Batch()
                         .clearTable(Family.INET, TABLE)
-                        .addChain(
-                                Family.INET,
-                                TABLE,
-                                INPUT,
-                                new Hook(Hook.Type.FILTER, Hook.Point.INPUT, 0, true));
+                        .addChain(Family.INET, TABLE, PORTS, null);
+        addBaseChain(batch, PREROUTING, Hook.Point.PREROUTING, BEFORE_TRANSLATION);
         add(
                 batch,
-                INPUT,
-                new Meta(MetaKey.TRANSPORT_PROTOCOL, VALUE),
-                compare(Relation.EQUAL, TCP),
-                new Payload(Base.TRANSPORT, FLAGS, 1, VALUE),
-                mask(SYN_AND_ACK),
-                compare(Relation.NOT_EQUAL, SYN),
-                ACCEPT);
-        byte[] loopback =
-                ByteBuffer.allocate(Integer.BYTES)
-                        .order(ByteOrder.nativeOrder())
-                        .putInt(LOOPBACK_INDEX)
-                        .array();
-        add(
-                batch,
-                INPUT,
-                new Meta(MetaKey.INPUT_INTERFACE, VALUE),
-                compare(Relation.EQUAL, loopback),
-                ACCEPT);
+                PREROUTING,
+                new Expression.DestinationType(VALUE),
+                compare(Relation.EQUAL, inHostOrder(Expression.DestinationType.LOCAL)),
+                new Decide(new Verdict.Goto(PORTS)));
+        addBaseChain(batch, INPUT, Hook.Point.INPUT, 0);
+        add(batch, INPUT, new Decide(new Verdict.Goto(PORTS)));
         Map<Admission, String> chains = new HashMap<>();
         for (InternalPort port : ports) {
             String chain =
@@ -135,7 +130,7 @@ final class FirewallTable {
                             admission -> addSenders(batch, "senders" + chains.size(), admission));
             add(
                     batch,
-                    INPUT,
+                    PORTS,
                     new Meta(MetaKey.TRANSPORT_PROTOCOL, VALUE),
                     compare(Relation.EQUAL, port.protocol().equals("tcp") ? TCP : UDP),
                     new Payload(Base.TRANSPORT, DESTINATION_PORT, Short.BYTES, VALUE),
@@ -144,6 +139,34 @@ final class FirewallTable {
                     new Decide(new Verdict.Goto(chain)));
         }
         return batch;
+    }
+
+    /** Adds a chain that accepts the loopback interface, and TCP except for its first packet. */
+    private static void addBaseChain(Batch batch, String chain, Hook.Point point, int priority) {
+        batch.addChain(
+                Family.INET, TABLE, chain, new Hook(Hook.Type.FILTER, point, priority, true));
+        add(
+                batch,
+                chain,
+                new Meta(MetaKey.TRANSPORT_PROTOCOL, VALUE),
+                compare(Relation.EQUAL, TCP),
+                new Payload(Base.TRANSPORT, FLAGS, 1, VALUE),
+                mask(SYN_AND_ACK),
+                compare(Relation.NOT_EQUAL, SYN),
+                ACCEPT);
+        add(
+                batch,
+                chain,
+                new Meta(MetaKey.INPUT_INTERFACE, VALUE),
+                compare(Relation.EQUAL, inHostOrder(LOOPBACK_INDEX)),
+                ACCEPT);
+    }
+
+    private static byte[] inHostOrder(int number) {
+        return ByteBuffer.allocate(Integer.BYTES)
+                .order(ByteOrder.nativeOrder())
+                .putInt(number)
+                .array();
     }
 
     /** Adds a chain that drops the packets of all other senders, and returns its name. */

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the firewall and the tunnel in two network namespaces, with IPv4 and with IPv6. */
@@ -97,6 +98,53 @@ class MachineNetworkTest {
 
         first.enforce(Settings.NONE);
         assertThat(first.shell("nft list ruleset")).isEmpty();
+    }
+
+    /** Docker publishes a port with such a rule. */
+    @ParameterizedTest
+    @CsvSource({"192.0.2., 198.51.100., ip", "2001:db8::, 2001:db8:1::, ip6"})
+    void firewall_coversTranslatedPorts_butNotWhatTheMachineOnlyForwards(
+            String prefix, String inner, String family) throws Exception {
+        String server = first.addAddress(prefix + 1);
+        String member = second.addAddress(prefix + 2);
+        String stranger = second.addAddress(prefix + 9);
+        String length = family.equals("ip") ? "/24" : "/64 nodad";
+        Host container = new Host(directory.resolve("container"));
+        try {
+            NetworkThread.connect(first.namespace, container.namespace, "docker0");
+            first.namespace.ip("address add %s1%s dev docker0".formatted(inner, length));
+            container.namespace.ip("address add %s2%s dev docker0".formatted(inner, length));
+            container.namespace.ip("route add default via " + inner + 1);
+            second.namespace.ip("route add default via " + server);
+            container.listen(80, PORT);
+            first.listen(PORT);
+            String target = family.equals("ip") ? inner + "2:80" : "[" + inner + "2]:80";
+            first.shell(
+                    """
+                    echo 1 | tee /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv6/conf/all/forwarding
+                    nft 'table %s nat { chain in { type nat hook prerouting priority dstnat
+                        fib daddr type local tcp dport { 8080, 8081 } dnat to %s
+                        tcp dport 8082 redirect to 8080; }; }'
+                    """
+                            .formatted(family, target));
+            for (int port : List.of(PORT, PORT + 2)) {
+                assertThat(second.connects(stranger, server, port, ANSWER_MS)).isTrue();
+            }
+
+            first.enforce(
+                    new Settings(
+                            true,
+                            List.of(InternalPort.tcp(PORT).admitting(List.of(member))),
+                            Optional.empty()));
+
+            assertThat(second.connects(member, server, PORT, ANSWER_MS)).isTrue();
+            assertThat(second.connects(stranger, server, PORT, REFUSAL_MS)).isFalse();
+            assertThat(second.connects(stranger, server, PORT + 1, ANSWER_MS)).isTrue();
+            assertThat(second.connects(stranger, server, PORT + 2, REFUSAL_MS)).isFalse();
+            assertThat(second.connects(stranger, inner + 2, PORT, ANSWER_MS)).isTrue();
+        } finally {
+            container.close();
+        }
     }
 
     @ParameterizedTest
