@@ -50,6 +50,7 @@ public final class Executor implements Closeable {
     private final HeldResources heldResources;
     private final StartParameters startParameters = new StartParameters();
     private final MainProcessWatch processes;
+    private final AddressRestorer addresses;
     private final AgentOutputHistory outputs = new AgentOutputHistory();
     private final Map<Long, Interruption> interruptions = new ConcurrentHashMap<>();
 
@@ -95,6 +96,7 @@ public final class Executor implements Closeable {
         this.processes =
                 new MainProcessWatch(
                         agents.paths(), agents.exitWatcher(), listener, this::monitorNow);
+        this.addresses = new AddressRestorer(clock, heldResources, listener, this::monitorNow);
     }
 
     /**
@@ -466,7 +468,8 @@ public final class Executor implements Closeable {
         long startNs = clock.monotonicNs();
         Agent agent = agents.of(request.agent());
         AgentResult result =
-                trackResult(agent, request, call, invokeAgent(run, agent, call, interruption));
+                trackResult(
+                        agent, request, call, invokeAgent(run, agent, request, call, interruption));
         outputs.record(
                 new PastRun(
                         request.resource(),
@@ -488,7 +491,11 @@ public final class Executor implements Closeable {
     }
 
     private AgentResult invokeAgent(
-            long run, Agent agent, AgentCall call, Interruption interruption) {
+            long run,
+            Agent agent,
+            OperationRequest request,
+            AgentCall call,
+            Interruption interruption) {
         try {
             interruption.attachThread();
             AgentProcess inherited = agentProcesses.get(run);
@@ -498,7 +505,7 @@ public final class Executor implements Closeable {
             startParameters.before(call);
             heldResources.before(agent, call);
             processes.before(call);
-            return agent.perform(call, interruption);
+            return addresses.perform(agent, request, call, interruption);
         } catch (InterruptedException ended) {
             return AgentResult.failed("the operation was aborted");
         } catch (RuntimeException | Error defect) {
@@ -570,5 +577,6 @@ public final class Executor implements Closeable {
         stateFile.close();
         operations.shutdownNow();
         processes.close();
+        addresses.close();
     }
 }

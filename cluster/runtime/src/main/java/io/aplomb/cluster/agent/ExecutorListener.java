@@ -1,5 +1,6 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.cluster.controller.OperationRequest;
 import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.watchdog.LeasedResource;
 import java.util.Set;
@@ -31,6 +32,17 @@ public interface ExecutorListener {
      * immediately.
      */
     default void processesWatched(String resource, Set<Integer> processes) {}
+
+    /**
+     * Called on a monitor's thread before it activates a held resource again without a request of
+     * the cluster. {@link #endRestoration} follows, whatever the result is.
+     *
+     * @return whether this node may start the resource now
+     */
+    boolean beginRestoration(OperationRequest monitor) throws InterruptedException;
+
+    /** Called when a monitor can no longer activate its resource. */
+    void endRestoration(OperationRequest monitor);
 
     /** Called on the operation's thread after a resource has stopped. */
     void released(String resource);

@@ -80,6 +80,28 @@ final class ExecutorEventForwarder implements ExecutorListener {
         }
     }
 
+    /**
+     * Applies the conditions of {@link OperationGate}. Once the watchdog has acknowledged the
+     * start, its status shows any stop that it has begun, and it repeats a later one. A resource
+     * that is not guarded is unmanaged.
+     */
+    @Override
+    public boolean beginRestoration(OperationRequest monitor) throws InterruptedException {
+        try {
+            starts.beginActivation(monitor).get(WATCHDOG_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException unacknowledged) {
+            return false;
+        }
+        return watchdog.remainingNs() > 0
+                && !watchdog.isStopping()
+                && watchdog.guarded().contains(monitor.resource());
+    }
+
+    @Override
+    public void endRestoration(OperationRequest monitor) {
+        starts.end(monitor);
+    }
+
     @Override
     public void dependenciesReduced(LeasedResource leased) {
         var _ = watchdog.register(leased);

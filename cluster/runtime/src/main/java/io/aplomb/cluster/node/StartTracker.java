@@ -23,9 +23,13 @@ final class StartTracker {
 
     /** Records a request, and returns a future after which it may be executed. */
     synchronized CompletableFuture<Void> begin(OperationRequest request) {
-        if (!ACTIVATING.contains(request.operation())) {
-            return CompletableFuture.completedFuture(null);
-        }
+        return ACTIVATING.contains(request.operation())
+                ? beginActivation(request)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** Like {@link #begin}, for a request that activates its resource whatever its operation is. */
+    synchronized CompletableFuture<Void> beginActivation(OperationRequest request) {
         requests.add(request);
         return publish();
     }

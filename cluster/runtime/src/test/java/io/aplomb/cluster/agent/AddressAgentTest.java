@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.controller.AgentName;
+import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.cluster.watchdog.LeasedResource;
 import io.aplomb.lab.fixture.NetworkThread;
 import io.aplomb.linux.Datagram;
@@ -16,6 +17,7 @@ import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -44,6 +46,7 @@ class AddressAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "IPaddr2");
     private static final int ETHERTYPE_ARP = 0x0806;
+    private static final long HOUR_MS = 3_600_000;
 
     /** Sender and target are both 192.0.2.80, which RFC 5227 calls an announcement. */
     private static final String ANNOUNCEMENT = "c0000250ffffffffffffc0000250";
@@ -403,6 +406,80 @@ class AddressAgentTest {
         Socket socket = new Socket();
         socket.connect(address, timeoutMs);
         return socket;
+    }
+
+    @Test
+    void removedAddress_isRestoredWithoutAFailure_unlessThatKeepsHappening(@TempDir Path home)
+            throws Exception {
+        try (NetworkThread machine = machine();
+                ExecutorFixture node = holdingAnAddress(machine, home)) {
+            // A restart of systemd-networkd can also remove the machine's own address for a moment.
+            machine.ip("-4 address flush dev left");
+            machine.ip("address add 192.0.2.9/24 dev left");
+            for (int i = 1; i <= AddressRestorer.MAX_RESTORATIONS; i++) {
+                Polling.await(
+                        "restoration " + i,
+                        () ->
+                                addresses(machine).contains("192.0.2.80/24")
+                                        && node.executor().running().isEmpty(),
+                        () -> addresses(machine));
+                assertThat(node.executor().outputs("vip")).allMatch(run -> run.rc() == Ocf.SUCCESS);
+                machine.ip("address del 192.0.2.80/24 dev left");
+            }
+            assertThat(node.next().rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(home.resolve("moves")).content().isEqualTo("moved\n");
+        }
+    }
+
+    @Test
+    void removedAddress_withoutTheLease_staysAway(@TempDir Path home) throws Exception {
+        try (NetworkThread machine = machine();
+                ExecutorFixture node = holdingAnAddress(machine, home)) {
+            node.mayRestore(false);
+            machine.ip("address del 192.0.2.80/24 dev left");
+
+            assertThat(node.next().rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(addresses(machine)).doesNotContain("192.0.2.80");
+        }
+    }
+
+    @Test
+    void stoppedAddress_isNotRestoredByARecurringMonitor(@TempDir Path home) throws Exception {
+        try (NetworkThread machine = machine();
+                ExecutorFixture node = holdingAnAddress(machine, home)) {
+            Map<String, String> vip = Map.of("ip", "192.0.2.80");
+            node.executor().cancel("vip", "monitor", HOUR_MS);
+            assertThat(node.next().status()).isEqualTo(OperationResult.Status.CANCELLED);
+            assertThat(node.run("vip", NAME, "stop", vip).rc()).isZero();
+            node.submit("vip", NAME, "monitor", HOUR_MS, 20_000, vip);
+
+            assertThat(node.next().rc()).isEqualTo(Ocf.NOT_RUNNING);
+            assertThat(addresses(machine)).doesNotContain("192.0.2.80");
+        }
+    }
+
+    /** Returns an executor whose monitor runs again only on the kernel's notice. */
+    private static ExecutorFixture holdingAnAddress(NetworkThread machine, Path home)
+            throws Exception {
+        ExecutorFixture node = machine.run(() -> new ExecutorFixture(home, home));
+        Map<String, String> vip =
+                Map.of(
+                        "ip",
+                        "192.0.2.80",
+                        "move_command",
+                        "echo moved >>'%s/moves'".formatted(home));
+        assertThat(node.run("vip", NAME, "start", vip).rc()).isZero();
+        node.submit("vip", NAME, "monitor", HOUR_MS, 20_000, vip);
+        assertThat(node.next().rc()).isZero();
+        return node;
+    }
+
+    private static String addresses(NetworkThread machine) {
+        try {
+            return machine.ip("address show");
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     @Test

@@ -37,6 +37,7 @@ final class ExecutorFixture implements AutoCloseable {
     private final Executor executor;
     private int steps;
     private volatile boolean watchdogHangs;
+    private volatile boolean mayRestore = true;
 
     /**
      * Creates a fixture.
@@ -106,6 +107,14 @@ final class ExecutorFixture implements AutoCloseable {
                             }
 
                             @Override
+                            public boolean beginRestoration(OperationRequest monitor) {
+                                return mayRestore;
+                            }
+
+                            @Override
+                            public void endRestoration(OperationRequest monitor) {}
+
+                            @Override
                             public void released(String resource) {
                                 held.remove(resource);
                                 released.add(resource);
@@ -133,6 +142,11 @@ final class ExecutorFixture implements AutoCloseable {
     /** Sets whether registration with the watchdog fails. */
     void watchdogHangs(boolean hangs) {
         watchdogHangs = hangs;
+    }
+
+    /** Sets whether the lease permits the restoration of an address. */
+    void mayRestore(boolean permitted) {
+        mayRestore = permitted;
     }
 
     Map<String, LeasedResource> held() {
