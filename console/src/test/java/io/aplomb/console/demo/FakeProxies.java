@@ -73,7 +73,8 @@ final class FakeProxies {
                         frontend(machine, "smtp", "tcp", 12, atS)),
                 backends,
                 List.of(cache(atS)),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** Returns a cache that answers 90 % of its lookups. */
@@ -130,7 +131,7 @@ final class FakeProxies {
                 number == SERVERS,
                 0,
                 dead ? (long) (atS % MINUTE_S) - DIES_S : (long) atS,
-                (long) (atS / MINUTE_S) * (name.equals(FAILING_SERVER) ? BACK_S - DIES_S : 0),
+                ((long) (atS / MINUTE_S)) * (name.equals(FAILING_SERVER) ? BACK_S - DIES_S : 0),
                 5 + number,
                 up && number < SERVERS ? Wave.of(machine + name, 10).traffic(atS) : NO_TRAFFIC,
                 "",

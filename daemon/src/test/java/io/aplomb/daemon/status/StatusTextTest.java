@@ -57,7 +57,8 @@ class StatusTextTest {
                                         0,
                                         null)),
                         List.of(),
-                        List.of());
+                        List.of(),
+                        null);
         return new MachineStatus(
                 name,
                 true,

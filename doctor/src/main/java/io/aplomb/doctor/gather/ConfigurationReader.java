@@ -7,6 +7,7 @@ import io.aplomb.balancer.nginx.compile.NginxConfig;
 import io.aplomb.balancer.service.DiskFiles;
 import io.aplomb.balancer.service.VclLoader;
 import io.aplomb.balancer.service.cli.ConfigurationFiles;
+import io.aplomb.base.BundledService;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
@@ -39,7 +40,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -259,10 +259,7 @@ public final class ConfigurationReader {
         }
         var options = io.aplomb.balancer.haproxy.compile.LoadOptions.forHost(host);
         if (sources.stream().limit(1).anyMatch(ConfigurationReader::isVcl)) {
-            VclLoader cache =
-                    ServiceLoader.load(VclLoader.class, VclLoader.class.getClassLoader())
-                            .findFirst()
-                            .orElseThrow();
+            VclLoader cache = BundledService.of(VclLoader.class).orElseThrow();
             var result = cache.load(sources, environment);
             return new ProxyFile(names, Language.VCL, result.config(), result.diagnostics());
         }

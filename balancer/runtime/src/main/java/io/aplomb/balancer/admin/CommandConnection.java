@@ -411,7 +411,7 @@ final class CommandConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         ChannelFuture _ = ctx.close();
     }
 }

@@ -14,6 +14,7 @@ import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
 import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
 import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
 import io.aplomb.balancer.tls.StartupFiles;
+import io.aplomb.base.BundledService;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.host.process.LocalHost;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,8 +84,7 @@ record Configuration(
                                     sources, MasterSocket.environment(setup), files, options);
                     case NGINX -> NginxConfig.load(sources, files, options);
                     case VCL ->
-                            ServiceLoader.load(VclLoader.class, VclLoader.class.getClassLoader())
-                                    .findFirst()
+                            BundledService.of(VclLoader.class)
                                     .orElseThrow()
                                     .load(sources, setup.environment());
                 };

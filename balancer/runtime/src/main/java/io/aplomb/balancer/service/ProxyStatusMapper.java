@@ -15,6 +15,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.PipelineErrors;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,8 @@ final class ProxyStatusMapper {
                 frontends,
                 backends,
                 proxies.caches().statuses(),
-                certificates);
+                certificates,
+                PipelineErrors.status());
     }
 
     private static long number(StatsSnapshot snapshot, InfoField field) {

@@ -189,7 +189,12 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         applyAdmissionSettings();
         Loop target = targets.get(nextTarget);
         nextTarget = nextTarget + 1 == targets.size() ? 0 : nextTarget + 1;
-        listener.admission().accepted(listener, connection, target);
+        try {
+            listener.admission().accepted(listener, connection, target);
+        } catch (RuntimeException | Error bug) {
+            PipelineErrors.reportBug("a connection is closed", bug);
+            NativeSocket.closeUnregistered(connection);
+        }
     }
 
     private void proceed() {
@@ -222,7 +227,8 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
             channel.config().setAutoRead(false);
             homeLoop.armIn(retry, EXHAUSTED_PAUSE_MS);
         } else {
-            LOG.error("accept on {}", Addresses.text(channel), cause);
+            PipelineErrors.reportBug(
+                    "accept on %s has failed".formatted(Addresses.text(channel)), cause);
         }
     }
 

@@ -27,6 +27,14 @@ public abstract class Deadline {
      */
     protected abstract void expired(long nowMs);
 
+    /**
+     * Called if {@link #expired} has thrown an exception. A connection's deadline passes it to the
+     * connection, which would otherwise stay open without a timeout.
+     */
+    protected void failed(Throwable bug) {
+        PipelineErrors.reportBug("a timer has failed", bug);
+    }
+
     /** Returns whether the deadline is armed. */
     public final boolean isArmed() {
         return dueMs != NEVER;

@@ -44,7 +44,7 @@ final class LoopIoHandlerFactory implements IoHandlerFactory {
                 try {
                     task.run();
                 } catch (RuntimeException | Error bug) { // must not terminate the loop
-                    PipelineErrors.report(bug);
+                    PipelineErrors.reportBug("a task has failed", bug);
                 }
             }
         }

@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Queue that defers the events of one round in order to sort them by priority, run them in batches
@@ -25,7 +23,6 @@ import org.slf4j.LoggerFactory;
  * <p>Confined to one event loop.
  */
 public final class RunQueue {
-    private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
 
     // Manual 3.2 "profiling.tasks": the thresholds at which "auto" turns on and off, and the
     // averaging window.
@@ -212,7 +209,7 @@ public final class RunQueue {
         try {
             event.work.run();
         } catch (RuntimeException | Error bug) {
-            LOG.error("an event failed", bug);
+            PipelineErrors.reportBug("an event has failed", bug);
         }
     }
 }

@@ -147,7 +147,11 @@ final class TimerWheel {
         }
         deadline.dueMs = Deadline.NEVER;
         expiries++;
-        deadline.expired(nowMs);
+        try {
+            deadline.expired(nowMs);
+        } catch (RuntimeException | Error bug) { // must not stop the other deadlines
+            deadline.failed(bug);
+        }
     }
 
     private void link(Deadline deadline) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param connections the number of open connections
  * @param connectionLimit the process-wide connection limit
  * @param certificates those of its certificates that expire first
+ * @param bugs null if the process has had none
  */
 public record ProxyStatus(
         long processId,
@@ -23,7 +24,8 @@ public record ProxyStatus(
         List<FrontendStatus> frontends,
         List<BackendStatus> backends,
         List<CacheStatus> caches,
-        List<CertificateStatus> certificates) {
+        List<CertificateStatus> certificates,
+        @Nullable Bugs bugs) {
 
     /** The attribute that a cluster node has while the balancer of its haproxy.cfg serves. */
     public static final String NODE_ATTRIBUTE = "#balancer";
@@ -41,6 +43,14 @@ public record ProxyStatus(
         // 1.0.0-rc2 does not send it.
         certificates = List.copyOf(Objects.requireNonNullElse(certificates, List.of()));
     }
+
+    /**
+     * The unexpected exceptions of a process.
+     *
+     * @param ageMs the time since the last one
+     * @param last the root cause of the last one, on one line
+     */
+    public record Bugs(long count, long ageMs, String last) {}
 
     /** A loaded certificate, with its period of validity in epoch milliseconds. */
     public record CertificateStatus(String file, long fromMs, long untilMs) {
@@ -174,6 +184,11 @@ public record ProxyStatus(
         /** Returns whether the server is out of rotation because it fails real requests. */
         public boolean isEjected() {
             return !ejection.isEmpty();
+        }
+
+        /** Returns whether the server has a health check, of which none has ended yet. */
+        public boolean awaitsFirstCheck() {
+            return check.startsWith("INI");
         }
     }
 }

@@ -27,7 +27,7 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
         }
         if (application.maintenance()) {
             problems.add(Impact.WARNING, ProblemKind.APPLICATION_MAINTENANCE, name);
-        } else if (healthy().isEmpty()) {
+        } else if (isDown()) {
             addOutage(problems, ProblemKind.APPLICATION_DOWN);
         } else if (requestsFail()) {
             addOutage(problems, ProblemKind.REQUESTS_FAIL);
@@ -85,7 +85,9 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
                 return problems.add(Impact.WARNING, ProblemKind.INSTANCE_DRAINED, id, name);
             }
         }
-        return null;
+        return isHealthy(instance)
+                ? null
+                : problems.add(Impact.WARNING, ProblemKind.INSTANCE_UNCHECKED, id, name);
     }
 
     private List<View> views(ServedInstance instance) {
@@ -100,20 +102,32 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
         return views;
     }
 
-    private List<ServedInstance> healthy() {
-        return application.instances().stream().filter(this::isHealthy).toList();
+    /** Returns the views that decide: that of the balancer with the clients, or else all. */
+    private List<View> decidingViews(ServedInstance instance) {
+        List<View> views = views(instance);
+        return !views.isEmpty() && facts.addressHolders().contains(views.getFirst().balancer())
+                ? List.of(views.getFirst())
+                : views;
+    }
+
+    /** A running process is not enough, nor is the state that a balancer assumes at its start. */
+    private boolean isHealthy(ServedInstance instance) {
+        return decidingViews(instance).stream()
+                .anyMatch(view -> view.state().serves() && !view.server().awaitsFirstCheck());
+    }
+
+    private boolean isDown() {
+        return application.instances().stream().noneMatch(this::mayServe);
     }
 
     /**
-     * The balancer that has the clients decides. Without any balancer, the cluster's monitor does.
+     * A balancer that does not report may still serve an instance, but none knows an application
+     * before its first deployment.
      */
-    private boolean isHealthy(ServedInstance instance) {
-        List<View> views = views(instance);
-        if (views.isEmpty()) {
-            return !facts.nodesOf(instance.resource()).isEmpty();
-        }
-        return facts.addressHolders().contains(views.getFirst().balancer())
-                ? views.getFirst().state().serves()
+    private boolean mayServe(ServedInstance instance) {
+        List<View> views = decidingViews(instance);
+        return views.isEmpty()
+                ? application.released() && !facts.nodesOf(instance.resource()).isEmpty()
                 : views.stream().anyMatch(view -> view.state().serves());
     }
 
@@ -127,12 +141,14 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
     }
 
     PartSummary summary() {
-        int healthy = healthy().size();
-        String state = healthy == 0 || requestsFail() ? "down" : "serving";
+        long healthy = application.instances().stream().filter(this::isHealthy).count();
+        String state = healthy == 0 ? "unchecked" : "serving";
         if (facts.isStandby()) {
             state = "standby";
         } else if (application.maintenance()) {
             state = "maintenance";
+        } else if (isDown() || requestsFail()) {
+            state = "down";
         }
         return new PartSummary(
                 "application",

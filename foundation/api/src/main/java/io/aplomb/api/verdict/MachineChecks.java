@@ -27,6 +27,9 @@ record MachineChecks(Facts facts, Problems problems) {
 
     private static final long MAX_NOTICE_MS = Duration.ofDays(21).toMillis();
 
+    /** A bug that recurs stays in the status, and a single one does not stay until a restart. */
+    private static final long BUG_NOTICE_MS = Duration.ofHours(1).toMillis();
+
     void run() {
         ClusterOverview cluster = facts.cluster();
         if (!cluster.quorum()) {
@@ -121,6 +124,11 @@ record MachineChecks(Facts facts, Problems problems) {
                         name,
                         proxy.connections(),
                         proxy.connectionLimit());
+            }
+            ProxyStatus.Bugs bugs = proxy.bugs();
+            if (bugs != null && bugs.ageMs() < BUG_NOTICE_MS) {
+                problems.add(
+                        Impact.WARNING, ProblemKind.BALANCER_BUG, name, bugs.count(), bugs.last());
             }
             proxy.certificates().forEach(certificate -> checkCertificate(name, certificate));
             for (FrontendStatus frontend : proxy.frontends()) {

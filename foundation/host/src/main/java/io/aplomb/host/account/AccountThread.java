@@ -1,5 +1,6 @@
 package io.aplomb.host.account;
 
+import io.aplomb.host.process.ProgramFiles;
 import io.aplomb.linux.PlatformThread.Task;
 import io.aplomb.linux.ThreadCredentials;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class AccountThread<T> {
     private AccountThread() {}
 
     static <T> T call(SystemAccount account, Task<T> task) throws IOException {
+        ProgramFiles.holdOpen();
         AccountThread<T> call = new AccountThread<>();
         await(Thread.ofPlatform().daemon().name("account").start(() -> call.run(account, task)));
         return switch (call.failure) {

@@ -36,7 +36,8 @@ public final class Privileges {
      * Switches to the group, then to the user. Does nothing if the process is not root.
      *
      * @return a warning if the identity could not be applied
-     * @throws IOException if a name is unknown or the switch fails
+     * @throws IOException if a name is unknown, the switch fails, or the user cannot read the Java
+     *     runtime
      */
     public static Optional<String> drop(Identity identity) throws IOException {
         OptionalInt gid = id(identity.gid(), identity.group(), GROUPS, "group");
@@ -52,6 +53,7 @@ public final class Privileges {
                     "an ordinary user's lab or container has one user only: 'user' and 'group' are"
                             + " left as they are");
         }
+        ProgramFiles.holdOpen();
         try {
             if (gid.isPresent()) {
                 Processes.setgid(gid.getAsInt());
@@ -59,6 +61,7 @@ public final class Privileges {
             if (uid.isPresent() && uid.getAsInt() != ROOT) {
                 Processes.setuid(uid.getAsInt());
             }
+            ProgramFiles.requireRuntime();
             return Optional.empty();
         } catch (SystemCallException refused) {
             throw new IOException("cannot change user: " + refused.getMessage(), refused);

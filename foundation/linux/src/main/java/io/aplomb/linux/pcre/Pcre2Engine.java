@@ -39,7 +39,7 @@ public final class Pcre2Engine implements RegexEngine {
     /** The lowest value of {@link #nativeBytes} since the last requested collection. */
     private long lowestBytes;
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** For {@link io.aplomb.base.BundledService}. */
     public Pcre2Engine() {}
 
     private static Optional<SymbolLookup> load() {

@@ -82,6 +82,7 @@ public final class LabMachine {
                 new NamespaceSandbox(name, number, directory, layers, cables, addresses));
         setVariable("PATH", path(STANDARD_PATH));
         setVariable(LABS, OWN_LABS);
+        NamespaceSandbox.movedJdk().ifPresent(home -> setVariable("JAVA_HOME", home));
         // Do not inherit the runtime directory of the user who runs the lab.
         setVariable("APLOMB_RUN", "");
     }

@@ -6,13 +6,16 @@ import io.aplomb.linux.Namespaces;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,9 @@ final class NamespaceSandbox implements Sandbox {
      */
     private static final String OPEN_NETWORK =
             "[ ! -r /proc/$0/ns/net ] || exec 4</proc/$0/ns/net; [ ! -r /etc/resolv.conf ] || exec 5</etc/resolv.conf; exec \"$@\"";
+
+    /** Where a machine has a JDK whose own path is closed to the accounts of its servers. */
+    private static final String MOVED_JDK = "/run/jdk";
 
     private final String name;
     private final int number;
@@ -52,6 +58,23 @@ final class NamespaceSandbox implements Sandbox {
         this.addresses = List.copyOf(addresses);
     }
 
+    /** Returns the machines' JAVA_HOME if this JDK is in a private directory, such as /root. */
+    static Optional<String> movedJdk() {
+        try {
+            for (Path each = Path.of(System.getProperty("java.home")).getParent();
+                    each != null;
+                    each = each.getParent()) {
+                if (!Files.getPosixFilePermissions(each)
+                        .contains(PosixFilePermission.OTHERS_EXECUTE)) {
+                    return Optional.of(MOVED_JDK);
+                }
+            }
+            return Optional.empty();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
     @Override
     public long open() throws IOException {
         Path script = directory.resolve("boot");
@@ -72,6 +95,7 @@ final class NamespaceSandbox implements Sandbox {
         command.addAll(List.of("--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"));
         command.addAll(List.of("sh", script.toString(), name, directory.toString()));
         command.add(System.getProperty("java.home"));
+        command.add(movedJdk().orElse(""));
         layers.forEach(layer -> command.add(layer.toString()));
         Path errorLog = directory.resolve("boot.log");
         Process started = new ProcessBuilder(command).redirectError(errorLog.toFile()).start();

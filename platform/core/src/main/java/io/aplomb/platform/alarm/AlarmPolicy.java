@@ -292,6 +292,7 @@ public final class AlarmPolicy {
                     LINK_DOWN,
                     PROCESS_DEAD,
                     ADDRESS_FAULT,
+                    INSTANCE_UNCHECKED,
                     SERVER_DOWN,
                     SERVERS_DOWN,
                     DATABASE_MEMBER_STATE,
@@ -311,7 +312,7 @@ public final class AlarmPolicy {
                     PROBE_ACKNOWLEDGED ->
                     null;
             // Clients are still served; another kind follows if that ends.
-            case DAEMON, BALANCER_FULL, SERVERS_FAILING -> null;
+            case DAEMON, BALANCER_FULL, BALANCER_BUG, SERVERS_FAILING -> null;
         };
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.api.verdict.PlatformVerdict;
@@ -59,6 +60,43 @@ class PlatformVerdictTest {
         assertThat(verdict()).isEqualTo("serving not-redundant; machine-silent");
         platform.silent.add("b");
         assertThat(verdict()).startsWith("unknown");
+    }
+
+    @Test
+    void instanceBeforeItsFirstCheck_isNotHealthy_andNoOutage() {
+        platform.unchecked.add("a");
+        assertThat(verdict()).isEqualTo("serving not-redundant; instance-unchecked");
+        assertThat(application()).isEqualTo("serving: 1 of 2 instances healthy");
+
+        platform.unchecked.add("b");
+        assertThat(application()).isEqualTo("unchecked: 0 of 2 instances healthy");
+    }
+
+    @Test
+    void runningInstancesThatNoBalancerHas_areNotHealthy() {
+        platform.hungBalancers.addAll(List.of("a", "b"));
+        assertThat(application()).isEqualTo("unchecked: 0 of 2 instances healthy");
+
+        platform.released = false;
+        assertThat(application()).isEqualTo("down: 0 of 2 instances healthy");
+        assertThat(verdict()).contains("application-down instance-unchecked instance-unchecked");
+    }
+
+    private String application() {
+        PlatformVerdict.PartSummary part =
+                PlatformVerdict.of(platform.snapshot()).parts().getFirst();
+        return part.state() + ": " + part.detail();
+    }
+
+    @Test
+    void bugOfABalancer_isAWarningForAnHour() {
+        platform.bugs = new ProxyStatus.Bugs(3, 3_599_000, "java.lang.Error (Relay.java:1)");
+        assertThat(verdict()).isEqualTo("serving redundant; balancer-bug");
+        assertThat(PlatformVerdict.of(platform.snapshot()).problems().getFirst().withCommand())
+                .contains("3 time(s), last: java.lang.Error (Relay.java:1)", "aplomb logs a");
+
+        platform.bugs = new ProxyStatus.Bugs(3, 3_600_000, "java.lang.Error (Relay.java:1)");
+        assertThat(verdict()).isEqualTo("serving redundant");
     }
 
     @Test

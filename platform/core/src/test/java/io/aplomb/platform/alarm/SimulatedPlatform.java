@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A healthy platform with the servers a and b and the witness c, whose state a test changes. */
 final class SimulatedPlatform {
@@ -45,12 +46,14 @@ final class SimulatedPlatform {
     final Map<String, String> entryFaults = new HashMap<>();
     final Set<String> lost = new HashSet<>();
     final Set<String> silent = new HashSet<>();
+    final Set<String> unchecked = new HashSet<>();
     final Set<String> hungBalancers = new HashSet<>();
     final Set<String> databaseRouters = new HashSet<>();
     final Set<String> failedResources = new HashSet<>();
     final List<ServedWorker> workers = new ArrayList<>();
     DatabasePhase phase = DatabasePhase.SERVING;
     boolean hasFile = true;
+    ProxyStatus.@Nullable Bugs bugs;
     boolean released = true;
     boolean maintenancePage;
     String maintained = "";
@@ -254,7 +257,8 @@ final class SimulatedPlatform {
                 List.of(),
                 List.of(new BackendStatus(backend, "http", "UP", 0, 0, all, servers, 0, outcomes)),
                 List.of(),
-                certificates.getOrDefault(active ? "a" : "b", List.of()));
+                certificates.getOrDefault(active ? "a" : "b", List.of()),
+                active ? bugs : null);
     }
 
     private ServerStatus server(String name, Traffic traffic) {
@@ -262,7 +266,7 @@ final class SimulatedPlatform {
                 name + "-80",
                 name + ":80",
                 serverStates.getOrDefault(name, lost.contains(name) ? "DOWN" : "UP"),
-                "",
+                unchecked.contains(name) ? "INI" : "",
                 1,
                 false,
                 0,

@@ -1,6 +1,8 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.DataOperations;
@@ -60,6 +62,7 @@ record Changes(
                             known -> known.with(step, new Undo.Impossible(false), before));
         }
         StepRunner runner = runner(false);
+        long beganMs = cluster.nowMs();
         int begun = 0;
         boolean reversible = !rebuilding;
         try (RunningSteps running =
@@ -81,12 +84,36 @@ record Changes(
             }
             running.awaitAll();
         } catch (IOException failed) {
+            // The rollback may stop the balancers.
+            String reason = failed.getMessage() + bugsSince(beganMs);
             String outcome =
                     reversible && options.rollBack()
                             ? rollBack(before, steps.get(begun - 1))
                             : withoutRollback(rebuilding);
-            throw new IOException(failed.getMessage() + "\n" + outcome, failed);
+            throw new IOException(reason + "\n" + outcome, failed);
         }
+    }
+
+    /** Returns a line for each balancer that has met a bug, which may have caused a failure. */
+    private String bugsSince(long beganMs) {
+        StringBuilder lines = new StringBuilder();
+        try {
+            for (MachineStatus machine : cluster.snapshot().machines()) {
+                for (ProxyStatus proxy : machine.proxies()) {
+                    ProxyStatus.Bugs bugs = proxy.bugs();
+                    if (machine.reachable()
+                            && bugs != null
+                            && bugs.ageMs() <= cluster.nowMs() - beganMs) {
+                        lines.append(
+                                "\nMeanwhile, the load balancer on %1$s has met a bug in Aplomb: %2$s; see: aplomb logs %1$s"
+                                        .formatted(machine.name(), bugs.last()));
+                    }
+                }
+            }
+        } catch (IOException unavailable) {
+            // The failure of the step is still to be reported.
+        }
+        return lines.toString();
     }
 
     static String withoutRollback(boolean rebuilding) {

@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.PlatformOperation;
@@ -188,6 +189,18 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         assertThat(cluster.log).noneMatch(line -> line.contains("n2-8080"));
         assertThat(cluster.configuration()).isEqualTo(before);
         assertConverged(SMALL);
+    }
+
+    @Test
+    void failedStep_quotesTheBugsOfBalancersDuringTheRun() throws Exception {
+        apply(SMALL);
+        cluster.bugs.put("n1", new ProxyStatus.Bugs(9, 1_000, "RecentError (Relay.java:1)"));
+        cluster.bugs.put("n2", new ProxyStatus.Bugs(1, 3_000_000, "OldError (Relay.java:2)"));
+
+        assertThatThrownBy(() -> apply(SMALL.replace("./server", "./broken")))
+                .hasMessageContaining(
+                        "the load balancer on n1 has met a bug in Aplomb: RecentError (Relay.java:1)")
+                .hasMessageNotContaining("OldError");
     }
 
     @Test

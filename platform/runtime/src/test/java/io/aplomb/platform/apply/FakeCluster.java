@@ -134,6 +134,9 @@ final class FakeCluster implements Cluster {
     /** The servers that the balancers have ejected. */
     final Set<String> ejected = new HashSet<>();
 
+    /** The bugs of the balancers, by machine. */
+    final Map<String, ProxyStatus.Bugs> bugs = new HashMap<>();
+
     final Set<String> killed = new HashSet<>();
 
     /** Whether a change may make requests fail, as some that need a confirmation do. */
@@ -492,7 +495,16 @@ final class FakeCluster implements Cluster {
                         null);
         ProxyStatus proxy =
                 new ProxyStatus(
-                        1, List.of(), 0, 0, 0, List.of(), List.of(backend), List.of(), List.of());
+                        1,
+                        List.of(),
+                        0,
+                        0,
+                        0,
+                        List.of(),
+                        List.of(backend),
+                        List.of(),
+                        List.of(),
+                        bugs.get(machine));
         return new MachineStatus(
                 machine,
                 !offline.contains(machine) && !silent.contains(machine),

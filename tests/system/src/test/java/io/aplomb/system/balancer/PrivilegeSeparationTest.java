@@ -13,6 +13,7 @@ import io.aplomb.system.RunsConcurrently;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
@@ -52,8 +53,12 @@ class PrivilegeSeparationTest {
         assumeTrue(Processes.canSpawnIsolated(), "needs glibc 2.34");
         mode(directory, 0755);
         Path jar = Launcher.built().resolveSibling("app/target/aplomb.jar");
-        for (Path needed : List.of(directory, jar, Path.of(System.getProperty("java.home")))) {
-            assumeUsable(needed);
+        assumeTrusted(jar);
+        for (Path needed : List.of(directory, Path.of(System.getProperty("java.home")))) {
+            for (Path part = assumeTrusted(needed); part != null; part = part.getParent()) {
+                int mode = (int) Files.getAttribute(part, "unix:mode");
+                assumeTrue((mode & OTHERS_ENTER) != 0, part + " is closed to other users");
+            }
         }
         closed = mode(Files.createDirectory(directory.resolve("closed")), 0700);
         mode(Files.createDirectory(directory.resolve("conf.d")), 0755);
@@ -61,21 +66,90 @@ class PrivilegeSeparationTest {
         Files.setAttribute(own, "unix:uid", USER);
     }
 
-    private static void assumeUsable(Path needed) throws IOException {
+    private static Path assumeTrusted(Path needed) throws IOException {
         try {
-            Path real = new PathTrustCheck(USER).resolve(needed);
-            for (Path part = real.getParent(); part != null; part = part.getParent()) {
-                int mode = (int) Files.getAttribute(part, "unix:mode");
-                assumeTrue((mode & OTHERS_ENTER) != 0, part + " is closed to other users");
-            }
+            return new PathTrustCheck(USER).resolve(needed);
         } catch (PathTrustCheck.UntrustedPathException breach) {
-            abort(String.valueOf(breach.getMessage()));
+            return abort(String.valueOf(breach.getMessage()));
         }
     }
 
     @AfterEach
     void end() {
         started.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    @Test
+    void worker_withTheJarInADirectoryOfRoot_loadsItsServicesAndResourcesLater() throws Exception {
+        Path jar = Launcher.copyJar(closed);
+        Path map = secret("closed/a.map", "/ one");
+        configure("a", port, map, "");
+        Process proxy = start(fromJar(Path.of(System.getProperty("java.home")), jar));
+
+        int relayPort = Ports.free();
+        try (ScriptedServer database = ScriptedServer.listening()) {
+            configure(
+                    "b",
+                    Ports.free(),
+                    map,
+                    """
+                    bind 127.0.0.1:%d ssl crt %s
+                        http-request deny if { path_reg ^/(?=x) }
+                    cache pages
+                        total-max-size 1
+                    listen database
+                        mode tcp
+                        bind 127.0.0.1:%d
+                        timeout client 1m
+                        timeout connect 1m
+                        timeout server 1m
+                        option pgsql-sessions
+                        server s 127.0.0.1:%d
+                    """
+                            .formatted(
+                                    tlsPort,
+                                    secret("closed/1.pem", pem("self-pkcs8")),
+                                    relayPort,
+                                    database.port()));
+            assertThat(send("reload")).startsWith("Success=1");
+            try (Wire client = ScriptedClient.connect(relayPort)) {
+                // The StartupMessage of protocol 3.0, for the user u.
+                client.send("\0\0\0\20\0\3\0\0user\0u\0\0");
+                assertThat(database.accept().readBytes(16)).asString(UTF_8).contains("user\0u");
+            }
+        }
+        assertThat(proxy.isAlive()).isTrue();
+        assertThat(output()).doesNotContain("because of a bug");
+    }
+
+    @Test
+    void start_withAJavaRuntimeThatTheUserCannotRead_isRefused() throws Exception {
+        Path runtime = Files.createDirectory(closed.resolve("jdk"));
+        configure("a", port, secret("closed/a.map", "/ one"), "");
+        ProcessBuilder builder = fromJar(runtime, Launcher.copyJar(closed));
+        builder.command()
+                .addAll(
+                        0,
+                        List.of(
+                                "unshare",
+                                "--mount",
+                                "sh",
+                                "-c",
+                                "mount --bind \"$0\" \"${1%/bin/java}\" && exec \"$@\" -db",
+                                System.getProperty("java.home")));
+        Process proxy = builder.redirectOutput(directory.resolve("said").toFile()).start();
+        started.add(proxy.toHandle());
+
+        assertThat(proxy.waitFor()).isEqualTo(1);
+        assertThat(output()).contains("cannot read the Java runtime in " + runtime);
+    }
+
+    /** Like {@link #command}, without the launcher. */
+    private ProcessBuilder fromJar(Path javaHome, Path jar) {
+        ProcessBuilder builder = command();
+        builder.command().removeFirst();
+        builder.command().addAll(0, List.of(javaHome + "/bin/java", "-jar", jar.toString()));
+        return builder;
     }
 
     @Test
@@ -266,7 +340,11 @@ class PrivilegeSeparationTest {
     }
 
     private Process start() throws Exception {
-        ProcessBuilder builder = command("-Ws").redirectOutput(directory.resolve("said").toFile());
+        return start(command());
+    }
+
+    private Process start(ProcessBuilder builder) throws Exception {
+        builder.redirectOutput(directory.resolve("said").toFile()).command().add("-Ws");
         // Root would unpack its libraries there, and could load files that the user substituted.
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + own);
         Process proxy = builder.start();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.system.Launcher;
+import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.BufferedReader;
@@ -22,9 +23,12 @@ class DemoTest {
     @TempDir private Path directory;
     @TempDir private Path programs;
 
+    /** .ci/clean-root runs the demo as an ordinary user. */
     @Test
-    void demo_withoutRootOrPackages_appliesThePlatformFile_andPassesItsDrill() throws Exception {
-        String output = DemoRun.withoutRoot(directory).play();
+    void demo_asRootBelowAPrivateDirectory_appliesThePlatformFile_andPassesItsDrill(
+            @TempDir Path home) throws Exception {
+        RequiredPrivileges.root();
+        String output = DemoRun.belowPrivateDirectory(directory, home).play();
 
         assertThat(output)
                 .containsSubsequence(
@@ -40,7 +44,7 @@ class DemoTest {
                         "kill the primary on",
                         "cut the power of tomcat2",
                         "Passed: the platform recovered from 6 event(s), and lost no acknowledged write")
-                .doesNotContain("WRONG");
+                .doesNotContain("WRONG", "because of a bug");
         assertThat(output.substring(output.indexOf("== Result")))
                 .hasLineCount(10)
                 .contains("cut the power of tomcat2", "Passed: no registration was lost");

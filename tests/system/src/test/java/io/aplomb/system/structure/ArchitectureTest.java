@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -167,6 +168,23 @@ class ArchitectureTest {
                                 .filter(type -> PURE.contains(module(type)))
                                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                                 .filter(dependency -> !isPure(dependency.getTargetClass()))
+                                .map(Dependency::getDescription))
+                .isEmpty();
+    }
+
+    /** ServiceLoader opens the jar by its path, which the data plane's account may not reach. */
+    @Test
+    void modulesOfTheDataPlane_doNotUseServiceLoader() {
+        Set<String> modules = reachable("cache/runtime");
+        modules.addAll(reachable("databases/core")); // has the relay of PostgreSQL sessions
+        assertThat(
+                        CLASSES.stream()
+                                .filter(type -> modules.contains(module(type)))
+                                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                                .filter(
+                                        each ->
+                                                each.getTargetClass()
+                                                        .isEquivalentTo(ServiceLoader.class))
                                 .map(Dependency::getDescription))
                 .isEmpty();
     }

@@ -1,8 +1,8 @@
 package io.aplomb.balancer.expr.value;
 
+import io.aplomb.base.BundledService;
 import io.aplomb.base.regex.RegexEngine;
 import io.aplomb.base.regex.RegexEngine.LimitException;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.PatternSyntaxException;
@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Regexes {
     private static final @Nullable RegexEngine PCRE =
-            ServiceLoader.load(RegexEngine.class, RegexEngine.class.getClassLoader())
-                    .findFirst()
-                    .filter(RegexEngine::isAvailable)
-                    .orElse(null);
+            BundledService.of(RegexEngine.class).filter(RegexEngine::isAvailable).orElse(null);
 
     private static final ScopedValue<Boolean> FAILING_REQUESTS = ScopedValue.newInstance();
     private static final ThreadLocal<Boolean> REQUEST_FAILED = ThreadLocal.withInitial(() -> false);

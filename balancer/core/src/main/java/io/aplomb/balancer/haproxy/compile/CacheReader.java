@@ -4,10 +4,10 @@ import io.aplomb.balancer.haproxy.syntax.Section;
 import io.aplomb.balancer.haproxy.syntax.Statement;
 import io.aplomb.balancer.haproxy.value.SizeValue;
 import io.aplomb.balancer.model.CacheSection;
+import io.aplomb.base.BundledService;
 import io.aplomb.base.config.ConfigToken;
 import io.aplomb.base.config.InvalidLineException;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -86,10 +86,7 @@ final class CacheReader {
 
     private CacheSection.@Nullable Program program(Line line) throws InvalidLineException {
         load.paths().file(line, null, "a VCL file");
-        VclCompiler compiler =
-                ServiceLoader.load(VclCompiler.class, VclCompiler.class.getClassLoader())
-                        .findFirst()
-                        .orElse(null);
+        VclCompiler compiler = BundledService.of(VclCompiler.class).orElse(null);
         if (compiler == null) {
             throw line.error(line.last(), "this program was built without the cache module");
         }

@@ -139,7 +139,7 @@ final class SyslogAdmission implements Admission {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            PipelineErrors.report(cause);
+            PipelineErrors.report(ctx, cause);
             ChannelFuture _ = ctx.close();
         }
     }

@@ -186,7 +186,7 @@ final class ApplicationPool {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            PipelineErrors.report(cause);
+            PipelineErrors.report(ctx, cause);
             close();
         }
 

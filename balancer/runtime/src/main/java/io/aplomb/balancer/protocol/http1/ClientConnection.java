@@ -81,6 +81,11 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
                 protected void expired(long nowMs) {
                     onTimeout();
                 }
+
+                @Override
+                protected void failed(Throwable bug) {
+                    context().pipeline().fireExceptionCaught(bug);
+                }
             };
 
     private Phase phase = Phase.IDLE;
@@ -192,6 +197,14 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
+        try {
+            begin(ctx);
+        } catch (RuntimeException | Error bug) { // Netty would only remove this handler
+            exceptionCaught(ctx, bug);
+        }
+    }
+
+    private void begin(ChannelHandlerContext ctx) {
         attach(ctx);
         LiveSessions.of(entryPoint.session()).add(this);
         if (handshakeDone) {
@@ -283,7 +296,7 @@ public final class ClientConnection extends BufferedConnection implements LiveSe
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         handshakeFailed(ConnectionSetup.Failure.BROKEN);
         onConnectionLost();
     }

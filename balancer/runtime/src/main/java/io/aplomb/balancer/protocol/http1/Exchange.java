@@ -74,6 +74,11 @@ final class Exchange {
                 protected void expired(long nowMs) {
                     onTimeout();
                 }
+
+                @Override
+                protected void failed(Throwable bug) {
+                    client.context().pipeline().fireExceptionCaught(bug);
+                }
             };
 
     /** The current or most recent client. */

@@ -489,7 +489,7 @@ final class ServerConnection extends ServerHandler {
             return;
         }
         // The connection can neither receive nor send any more.
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         if (!connected) {
             failed(cause);
         } else if (!defersEnd(() -> broken(cause))) {

@@ -63,6 +63,11 @@ public final class Http2ClientConnection extends Multiplexer
                 protected void expired(long nowMs) {
                     onTimeout();
                 }
+
+                @Override
+                protected void failed(Throwable bug) {
+                    context().pipeline().fireExceptionCaught(bug);
+                }
             };
 
     private Stream session;

@@ -466,7 +466,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         closing = true;
         ChannelFuture _ = ctx.close();
     }

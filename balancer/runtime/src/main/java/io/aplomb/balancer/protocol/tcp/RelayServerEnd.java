@@ -124,7 +124,7 @@ final class RelayServerEnd extends ServerHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         ChannelFuture _ = ctx.close();
     }
 }

@@ -20,13 +20,13 @@ import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.upstream.BalancingKey;
 import io.aplomb.balancer.upstream.Dispatch;
 import io.aplomb.balancer.upstream.FailedHandshake;
+import io.aplomb.base.BundledService;
 import io.aplomb.base.Check;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.nio.ByteBuffer;
-import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +40,7 @@ final class RelaySession extends ChannelInboundHandlerAdapter
     private static final long LINGER_MS = 5_000;
 
     private static final RelayProtocol PROTOCOL =
-            ServiceLoader.load(RelayProtocol.class, RelayProtocol.class.getClassLoader())
-                    .findFirst()
+            BundledService.of(RelayProtocol.class)
                     .orElseThrow(
                             () -> new IllegalStateException("the databases module is missing"));
 
@@ -57,8 +56,8 @@ final class RelaySession extends ChannelInboundHandlerAdapter
     private final long idleMs;
     private final ByteAccounting byteAccounting = new ByteAccounting();
     private final ByteBuffer noInput = ByteBuffer.allocate(0);
-    private final Deadline idleDeadline = deadline(() -> shutDown(ErrorKind.CLIENT_TIMEOUT));
-    private final Deadline connectDeadline = deadline(this::connect);
+    private final Deadline idleDeadline;
+    private final Deadline connectDeadline;
     private @Nullable RelayServerEnd dialled;
 
     /** The connection of {@link #dialled}, once it is established. */
@@ -66,25 +65,21 @@ final class RelaySession extends ChannelInboundHandlerAdapter
 
     private boolean ended;
 
-    private RelaySession(EntryPoint entryPoint, Stream stream, TcpEnd client) {
+    /** Creates the session of a client whose backend has been chosen, with its unread input. */
+    RelaySession(EntryPoint entryPoint, Stream stream, TcpEnd client) {
         this.entryPoint = entryPoint;
         this.session = entryPoint.session();
         this.loop = session.loop();
         this.stream = stream;
         this.backend = Check.present(stream.backendRuntime(), "backend");
         this.client = client;
+        this.idleDeadline = client.newDeadline(() -> shutDown(ErrorKind.CLIENT_TIMEOUT));
+        this.connectDeadline = client.newDeadline(this::connect);
         this.dispatch =
                 new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.effects = new PendingEffects(loop, stream);
         this.relay = PROTOCOL.open(effects, backend.part().pgsqlSecure());
         this.idleMs = idleMs(stream);
-    }
-
-    /** Takes over a client whose backend has been chosen, with its unread input. */
-    static void takeOver(EntryPoint entryPoint, Stream stream, TcpEnd client) {
-        ChannelHandlerContext previous = client.context();
-        previous.pipeline()
-                .replace(previous.handler(), null, new RelaySession(entryPoint, stream, client));
     }
 
     private static long idleMs(Stream stream) {
@@ -99,17 +94,16 @@ final class RelaySession extends ChannelInboundHandlerAdapter
                 : Math.max(serverMs, clientMs);
     }
 
-    private static Deadline deadline(Runnable action) {
-        return new Deadline() {
-            @Override
-            protected void expired(long nowMs) {
-                action.run();
-            }
-        };
-    }
-
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
+        try {
+            begin(ctx);
+        } catch (RuntimeException | Error bug) { // Netty would only remove this handler
+            exceptionCaught(ctx, bug);
+        }
+    }
+
+    private void begin(ChannelHandlerContext ctx) {
         client.attach(ctx);
         backend.sessions().increment();
         LiveSessions.of(session).add(this);
@@ -147,7 +141,7 @@ final class RelaySession extends ChannelInboundHandlerAdapter
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         shutDown(ErrorKind.CLIENT_ABORTED);
     }
 

@@ -4,6 +4,7 @@ import io.aplomb.balancer.listener.InputBuffers;
 import io.aplomb.balancer.listener.SessionView;
 import io.aplomb.balancer.netty.HalfClose;
 import io.aplomb.balancer.netty.Output;
+import io.aplomb.balancer.transport.Deadline;
 import io.aplomb.balancer.transport.Loop;
 import io.aplomb.base.Check;
 import io.netty.buffer.ByteBuf;
@@ -42,6 +43,21 @@ final class TcpEnd {
 
     Output output() {
         return Check.present(output, "pipeline");
+    }
+
+    /** Returns a deadline that passes a bug in its action to this connection. */
+    Deadline newDeadline(Runnable action) {
+        return new Deadline() {
+            @Override
+            protected void expired(long nowMs) {
+                action.run();
+            }
+
+            @Override
+            protected void failed(Throwable bug) {
+                context().pipeline().fireExceptionCaught(bug);
+            }
+        };
     }
 
     ChannelHandlerContext context() {

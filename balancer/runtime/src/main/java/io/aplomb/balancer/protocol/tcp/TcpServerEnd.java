@@ -111,7 +111,7 @@ final class TcpServerEnd extends ServerHandler {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         if (connected) {
             broken();
         } else {

@@ -85,8 +85,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     private final InspectedPayload inspected = new InspectedPayload();
     private final RuleWait ruleWait;
     private final TcpEnd client;
-    private final Deadline clientDeadline = deadline(true);
-    private final Deadline serverDeadline = deadline(false);
+    private final Deadline clientDeadline;
+    private final Deadline serverDeadline;
     private @Nullable TcpServerEnd serverEnd;
     private State state = State.HANDSHAKING;
     private boolean inBackend;
@@ -110,25 +110,26 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         this.session = entryPoint.session();
         this.loop = session.loop();
         this.client = new TcpEnd(loop);
+        this.clientDeadline = client.newDeadline(() -> onTimeout(true));
+        this.serverDeadline = client.newDeadline(() -> onTimeout(false));
         this.stream = entryPoint.newStream();
         this.dispatch =
                 new Dispatch(loop, stream, session.newServerRequest(), session.services(), this);
         this.ruleWait = new RuleWait(session, stream, this::inspect);
     }
 
-    private Deadline deadline(boolean ofClient) {
-        return new Deadline() {
-            @Override
-            protected void expired(long nowMs) {
-                onTimeout(ofClient);
-            }
-        };
-    }
-
     // ---- client events
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
+        try {
+            begin(ctx);
+        } catch (RuntimeException | Error bug) { // Netty would only remove this handler
+            exceptionCaught(ctx, bug);
+        }
+    }
+
+    private void begin(ChannelHandlerContext ctx) {
         client.attach(ctx);
         LiveSessions.of(session).add(this);
         if (ConnectionSetup.start(ctx, entryPoint, stream)) {
@@ -200,7 +201,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        PipelineErrors.report(cause);
+        PipelineErrors.report(ctx, cause);
         handshakeFailed(ctx, ConnectionSetup.Failure.BROKEN);
         clientBroken();
     }
@@ -271,8 +272,10 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         state = State.DISPATCHING;
         RequestPhases.beforeTcpServer(backend, stream);
         if (backend.part().pgsqlSessions()) {
+            // Until its successor exists, this session must be able to end the connection.
+            RelaySession successor = new RelaySession(entryPoint, stream, client);
             retire();
-            RelaySession.takeOver(entryPoint, stream, client);
+            client.context().pipeline().replace(this, null, successor);
             return;
         }
         loop.disarm(clientDeadline);

@@ -4,10 +4,10 @@ import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.balancer.expr.SampleContext;
 import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.base.BundledService;
 import io.aplomb.base.Clock;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
 /** The caches of one configuration. Thread-safe. */
@@ -26,8 +26,7 @@ public interface Caches extends AutoCloseable {
         if (config.caches().isEmpty()) {
             return NoCaches.INSTANCE;
         }
-        return ServiceLoader.load(Provider.class, Caches.class.getClassLoader())
-                .findFirst()
+        return BundledService.of(Provider.class)
                 .orElseThrow(() -> new IllegalStateException("the cache module is missing"))
                 .create(config, clock);
     }

@@ -2,18 +2,15 @@ package io.aplomb.balancer.upstream.check;
 
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.upstream.health.AgentReply;
 import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.balancer.upstream.health.ServerHealth;
 import java.util.concurrent.ThreadLocalRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the agent check of one server periodically ({@code agent-check}). */
 final class AgentMonitor implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(AgentMonitor.class);
 
     private final HealthChecks checks;
     private final ServerRuntime server;
@@ -68,7 +65,9 @@ final class AgentMonitor implements AutoCloseable {
             AgentCheck.of(server, interMs).run(checks.dialer(), this::onResult);
         } catch (RuntimeException bug) {
             // An unexpected exception must not stop the server's agent checks.
-            LOG.error("agent check of {}/{} failed", backend.name(), server.name(), bug);
+            PipelineErrors.reportBug(
+                    "the agent check of %s/%s has failed".formatted(backend.name(), server.name()),
+                    bug);
             onResult(
                     new AgentReply.Failure(
                             new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug))));

@@ -7,6 +7,7 @@ import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.state.TrafficObserver;
 import io.aplomb.balancer.tls.CheckTls;
+import io.aplomb.balancer.transport.PipelineErrors;
 import io.aplomb.balancer.upstream.health.CheckResult;
 import io.aplomb.balancer.upstream.health.CheckStatus;
 import io.aplomb.balancer.upstream.health.HealthEffect;
@@ -17,16 +18,12 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks one server periodically. With {@code observe}, it also counts errors in live traffic; at
  * the error limit, the next check runs after {@code fastinter}.
  */
 final class ServerMonitor implements TrafficObserver, AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
 
     /** The time for a response from a server that the clients of another balancer may overload. */
     private static final long IDLE_ANSWER_MS = 20_000;
@@ -154,7 +151,8 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
             return new CheckRun(plan, context, checks.dialer()).run();
         } catch (RuntimeException bug) {
             // An unexpected exception must not stop the server's checks.
-            LOG.error("check of {}/{} failed", backend.name(), server.name(), bug);
+            PipelineErrors.reportBug(
+                    "the check of %s/%s has failed".formatted(backend.name(), server.name()), bug);
             return new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug));
         }
     }

@@ -251,7 +251,7 @@ final class MirrorDelivery implements Dispatch.Owner {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-            PipelineErrors.report(cause);
+            PipelineErrors.report(ctx, cause);
             ended();
         }
 
