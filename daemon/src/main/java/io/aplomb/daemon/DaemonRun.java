@@ -105,6 +105,7 @@ public final class DaemonRun {
     }
 
     private void serve(MachineDaemon daemon, ProcessSignals requests) throws InterruptedException {
+        NeedrestartRule.install(Path.of("/"));
         SystemdNotifier systemd = new SystemdNotifier(environment);
         while (true) {
             daemon.applyConfiguration();

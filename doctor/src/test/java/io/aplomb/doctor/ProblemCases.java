@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** For each problem, a machine that has it and a similar one that does not. */
 final class ProblemCases {
@@ -205,9 +206,10 @@ final class ProblemCases {
         add(
                 Problem.PROTECTION_OFF,
                 MachineChecks.surroundings(
-                        new HostEnvironment(List.of(), List.of("SELinux"), List.of()), List.of()),
+                        new HostEnvironment(List.of(), List.of("SELinux"), List.of(), Map.of()),
+                        List.of()),
                 MachineChecks.surroundings(
-                        new HostEnvironment(List.of(), List.of(), List.of()), List.of()));
+                        new HostEnvironment(List.of(), List.of(), List.of(), Map.of()), List.of()));
     }
 
     private static List<DetectedProblem> disk(
@@ -234,11 +236,22 @@ final class ProblemCases {
                                 new ProcessInfo(
                                         7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
                 MachineChecks.memory(new MemoryInfo(GIB, GIB), List.of(vrrp)));
-        HostEnvironment quiet = new HostEnvironment(List.of(), List.of(), List.of());
+        HostEnvironment quiet = new HostEnvironment(List.of(), List.of(), List.of(), Map.of());
         add(
                 Problem.UNTESTED_VERSION,
                 MachineChecks.surroundings(
-                        new HostEnvironment(List.of(), List.of(), List.of("ubuntu 24.04")),
+                        new HostEnvironment(
+                                List.of(), List.of(), List.of("ubuntu 24.04"), Map.of()),
+                        List.of()),
+                MachineChecks.surroundings(quiet, List.of()));
+        add(
+                Problem.DELETED_LIBRARIES,
+                MachineChecks.surroundings(
+                        new HostEnvironment(
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                Map.of("postgres", Set.of("/usr/lib/libssl.so.3"))),
                         List.of()),
                 MachineChecks.surroundings(quiet, List.of()));
         add(
@@ -248,7 +261,8 @@ final class ProblemCases {
                 // The two programs do different jobs.
                 MachineChecks.surroundings(
                         quiet, List.of(vrrp, program(Part.FOREIGN, "corosync"))));
-        HostEnvironment booting = new HostEnvironment(List.of("keepalived"), List.of(), List.of());
+        HostEnvironment booting =
+                new HostEnvironment(List.of("keepalived"), List.of(), List.of(), Map.of());
         add(
                 Problem.RIVAL_STARTS,
                 MachineChecks.surroundings(booting, List.of(vrrp)),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Checks that apply to every machine, whatever it serves. */
 public final class MachineChecks {
@@ -34,6 +35,9 @@ public final class MachineChecks {
 
     /** Agents, scripts and checks are processes, and threads count against the limit too. */
     private static final long FEW_PROCESSES = 1024;
+
+    /** An update of a runtime replaces dozens of libraries. */
+    private static final int MAX_FILES = 5;
 
     /** Maps other products' programs to the Aplomb component that does the same job. */
     private static final Map<String, Part> COMPETING_PROGRAMS =
@@ -138,8 +142,8 @@ public final class MachineChecks {
     }
 
     /**
-     * Checks for competing products that run or start at boot, for disabled security features, and
-     * for untested versions.
+     * Checks for competing products that run or start at boot, for disabled security features, for
+     * replaced libraries, and for untested versions.
      */
     public static List<DetectedProblem> surroundings(
             HostEnvironment environment, List<ProcessInfo> programs) {
@@ -176,6 +180,7 @@ public final class MachineChecks {
         for (String off : environment.protectionsOff()) {
             found.add(DetectedProblem.of(Problem.PROTECTION_OFF, "protection", off));
         }
+        found.addAll(deletedLibraries(environment.deletedLibraries()));
         if (!environment.untested().isEmpty()) {
             found.add(
                     DetectedProblem.of(
@@ -184,6 +189,22 @@ public final class MachineChecks {
                             String.join(", ", environment.untested())));
         }
         return found;
+    }
+
+    private static List<DetectedProblem> deletedLibraries(Map<String, Set<String>> byProgram) {
+        if (byProgram.isEmpty()) {
+            return List.of();
+        }
+        List<String> files =
+                byProgram.values().stream().flatMap(Set::stream).distinct().sorted().toList();
+        return List.of(
+                DetectedProblem.of(
+                        Problem.DELETED_LIBRARIES,
+                        "programs",
+                        String.join(", ", new TreeSet<>(byProgram.keySet())),
+                        "files",
+                        String.join(", ", files.subList(0, Math.min(files.size(), MAX_FILES)))
+                                + (files.size() > MAX_FILES ? ", ..." : "")));
     }
 
     private static String commandName(Part part) {

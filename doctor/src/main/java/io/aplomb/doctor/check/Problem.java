@@ -19,6 +19,7 @@ public enum Problem {
     DISK_SLOW(Severity.WARNING),
     PROTECTION_OFF(Severity.ADVICE),
     UNTESTED_VERSION(Severity.ADVICE),
+    DELETED_LIBRARIES(Severity.ADVICE),
     RIVAL_RUNS(Severity.ERROR),
     RIVAL_STARTS(Severity.WARNING),
 

@@ -230,9 +230,17 @@ final class LocalFacts {
                 }
             }
         } catch (IOException withoutSystemd) {
-            return new HostEnvironment(List.of(), protectionsOff(), TestedVersions.untested());
+            return new HostEnvironment(
+                    List.of(),
+                    protectionsOff(),
+                    TestedVersions.untested(),
+                    DeletedLibraries.read());
         }
-        return new HostEnvironment(List.copyOf(units), protectionsOff(), TestedVersions.untested());
+        return new HostEnvironment(
+                List.copyOf(units),
+                protectionsOff(),
+                TestedVersions.untested(),
+                DeletedLibraries.read());
     }
 
     /**

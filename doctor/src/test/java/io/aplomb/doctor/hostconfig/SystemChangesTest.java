@@ -102,7 +102,7 @@ final class SystemChangesTest {
                         new ClockStatus(true, List.of()),
                         new KernelSettings(Map.of()),
                         new MemoryInfo(1, 1),
-                        new HostEnvironment(List.of(), List.of(), List.of()),
+                        new HostEnvironment(List.of(), List.of(), List.of(), Map.of()),
                         List.of(),
                         List.of(),
                         List.of(),
