@@ -17,6 +17,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,29 @@ final class LabTest {
             assertThat(a.run("test", "-f", "/usr/local/bin/aplomb").exitCode()).isZero();
         } finally {
             Files.delete(aplomb);
+        }
+    }
+
+    @Test
+    void aplomb_belowAPrivateDirectory_runsUnderAnotherAccountAfterEachBoot(@TempDir Path home)
+            throws Exception {
+        RequiredPrivileges.root();
+        Path clone = Files.createDirectory(home.resolve("clone"));
+        Path aplomb = Files.writeString(clone.resolve("aplomb"), "#!/bin/sh\nid -u");
+        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
+        for (Path each : List.of(clone, aplomb)) {
+            Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        try (Lab lab = up(TWO)) {
+            LabMachine a = lab.machine("a");
+            a.runChecked("ln", "-sf", aplomb.toString(), "/usr/local/bin/aplomb");
+            for (int boot = 0; boot < 2; boot++) {
+                a.shutDown();
+                a.boot();
+
+                assertThat(a.runChecked("setpriv", "--reuid=65534", "sh", "-c", "aplomb"))
+                        .contains("65534");
+            }
         }
     }
 
