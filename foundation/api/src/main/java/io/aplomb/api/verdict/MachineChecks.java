@@ -22,11 +22,6 @@ record MachineChecks(Facts facts, Problems problems) {
     /** The share of its connection limit from which a balancer is reported. */
     private static final double NEARLY_FULL = 0.8;
 
-    /** Automatic renewal begins with a third of a certificate's lifetime left, and comes first. */
-    private static final int LIFETIME_SHARE = 4;
-
-    private static final long MAX_NOTICE_MS = Duration.ofDays(21).toMillis();
-
     /** A bug that recurs stays in the status, and a single one does not stay until a restart. */
     private static final long BUG_NOTICE_MS = Duration.ofHours(1).toMillis();
 
@@ -155,7 +150,6 @@ record MachineChecks(Facts facts, Problems problems) {
 
     private void checkCertificate(String machine, CertificateStatus certificate) {
         long leftMs = certificate.untilMs() - facts.snapshot().atMs();
-        long lifetimeMs = certificate.untilMs() - certificate.fromMs();
         Instant until = Instant.ofEpochMilli(certificate.untilMs());
         if (leftMs < 0) {
             Set<String> holders = facts.addressHolders();
@@ -163,7 +157,7 @@ record MachineChecks(Facts facts, Problems problems) {
             Impact impact = hasClients ? facts.essential() : Impact.WARNING;
             problems.add(
                     impact, ProblemKind.CERTIFICATE_EXPIRED, certificate.file(), machine, until);
-        } else if (leftMs < Math.min(MAX_NOTICE_MS, lifetimeMs / LIFETIME_SHARE)) {
+        } else if (certificate.needsRenewal(facts.snapshot().atMs())) {
             problems.add(
                     Impact.WARNING, ProblemKind.CERTIFICATE_EXPIRES, certificate.file(), until);
         }
