@@ -20,6 +20,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("its three machines need both processors")
 @Timeout(1200)
 class WordPressTest {
+    private static final String ENTRY = "192.0.2.100";
+
     private static final String LISTENERS =
             "aplomb lab exec node2 ss -Hltn | awk '{ sub(/.*:/, e, $4); print $4 }' | sort -u";
 
@@ -39,6 +41,7 @@ class WordPressTest {
                             DoctorFindings.problems(
                                     lab.run("aplomb lab exec node1 aplomb doctor --json").output()))
                     .isEmpty();
+            removeEntryAddress(lab);
             String upload = site.upload();
             replaceSecondMachine(lab);
             lab.underLoad(
@@ -54,6 +57,20 @@ class WordPressTest {
         } finally {
             lab.printLogsAndRemove();
         }
+    }
+
+    /** A restart of systemd-networkd does that. */
+    private static void removeEntryAddress(PlatformLab lab) throws Exception {
+        String holder =
+                lab.must(lab.on("node1", "ip -o address")).contains(ENTRY) ? "node1" : "node2";
+        lab.must(lab.on(holder, "ip address flush dev eth0 to " + ENTRY));
+        lab.must(
+                lab.on(
+                        holder,
+                        "for i in $(seq 600); do ip -o address | grep -F %s/ && exit; sleep 0.1; done; exit 1"
+                                .formatted(ENTRY)));
+        assertThat(lab.must(lab.on(holder, "aplomb resource failcount show entry")))
+                .contains("No failcounts");
     }
 
     /** Leaves the new machine as the primary, so that its copy of the database serves the rest. */
