@@ -76,8 +76,9 @@ final class RunProperties {
         this.after = edited(before, row.edits());
         for (String name :
                 List.of(
-                        "source",
-                        "other",
+                        "source/lock",
+                        "source/other",
+                        "other/lock",
                         "a.war",
                         "b.war",
                         "a.tar",
@@ -87,6 +88,7 @@ final class RunProperties {
                         "own.cfg",
                         "other.cfg",
                         "8000.cfg")) {
+            Files.createDirectories(directory.resolve(name + "/..").normalize());
             Files.writeString(directory.resolve(name), "# " + name + "\n");
         }
     }
