@@ -13,10 +13,15 @@ import java.util.function.Consumer;
  * <p>A machine gets Aplomb in {@code /usr/local} if it has none, or one that does not start.
  */
 public record Installation(RemoteMachine machine) {
+    /** The file that exists from the replacement of a program until its daemon has started. */
+    static final String UNSTARTED = ProgramCopy.PREFIX + "/lib/aplomb-unstarted";
+
     /** If the daemon does not start, systemctl only refers to the journal. */
     private static final String START =
             "umask 022; mkdir -p /etc/aplomb; systemctl daemon-reload; systemctl reset-failed aplomb 2>/dev/null || true;"
-                    + " systemctl enable --now aplomb || { journalctl -q -o cat -n 3 _SYSTEMD_UNIT=aplomb.service >&2; exit 1; }";
+                    + " systemctl enable --now aplomb || { journalctl -q -o cat -n 3 _SYSTEMD_UNIT=aplomb.service >&2; exit 1; };"
+                    + " rm -f "
+                    + UNSTARTED;
 
     /** Returns what it does, or nothing if the machine has everything. */
     public List<String> steps() {
@@ -63,6 +68,7 @@ public record Installation(RemoteMachine machine) {
             progress.accept("[install] " + programStep());
             ProgramCopy copy = new ProgramCopy(machine.ssh(), ProgramCopy.PREFIX);
             copy.stage(distributions.forMachine(machine.name(), machine.system()));
+            machine.ssh().output(List.of("touch", UNSTARTED), Ssh.Input.NONE);
             copy.place();
         }
         List<String> created = new DebianPackages(machine).install(progress);
@@ -80,7 +86,7 @@ public record Installation(RemoteMachine machine) {
 
     /** An administrator may have stopped the daemon of a member on purpose. */
     private boolean needsDaemon() {
-        return machine.brokenProgram().isPresent() || (!machine.hasDaemon() && !machine.isMember());
+        return machine.awaitsStart() || (!machine.hasDaemon() && !machine.isMember());
     }
 
     private String programStep() {

@@ -80,7 +80,15 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
         List<Requirement> own =
                 all.stream().filter(each -> each.machine().equals(ssh.machine())).toList();
         List<String> signs = new ArrayList<>(DATA_DIRECTORIES);
-        signs.addAll(List.of(APLOMB, APT, SYSTEMD, SOCKET, MEMBERSHIP, INSTALLING));
+        signs.addAll(
+                List.of(
+                        APLOMB,
+                        APT,
+                        SYSTEMD,
+                        SOCKET,
+                        MEMBERSHIP,
+                        INSTALLING,
+                        Installation.UNSTARTED));
         for (Requirement each : own) {
             signs.addAll(each.anyOf());
             unfinishedSign(each).ifPresent(signs::add);
@@ -124,6 +132,11 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
 
     ProgramSystem system() {
         return ProgramSystem.of(facts);
+    }
+
+    /** Returns whether its daemon is down because of its program, and not on purpose. */
+    boolean awaitsStart() {
+        return brokenProgram().isPresent() || has(Installation.UNSTARTED);
     }
 
     /** Returns the path of its Aplomb, if that does not start. */

@@ -84,7 +84,7 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
     private Optional<RemoteMachine> member() {
         return nodes().stream()
                 .filter(RemoteMachine::isMember)
-                .filter(each -> each.hasDaemon() || each.brokenProgram().isPresent())
+                .filter(each -> each.hasDaemon() || each.awaitsStart())
                 .min(Comparator.comparing(each -> !each.hasDaemon()));
     }
 

@@ -122,7 +122,7 @@ public record RollingUpgrade(Distributions source, String prefix, Duration limit
                 throw new IOException(
                         """
                         the upgrade has stopped at %s: %s
-                          to continue, repeat the command; to go back, run it with the earlier Aplomb or its archive"""
+                          to continue, repeat the command; to go back, run it with the earlier Aplomb"""
                                 .formatted(ssh.machine(), failed.getMessage()),
                         failed);
             }

@@ -87,7 +87,10 @@ class InstallationTest {
         Set<String> facts = new HashSet<>(List.of("has " + RemoteMachine.SYSTEMD));
         facts.addAll(List.of(further));
         RemoteMachine.examine(ssh, List.of()).facts().stream()
-                .filter(fact -> fact.matches("(architecture|glibc|broken) .*"))
+                .filter(
+                        fact ->
+                                fact.matches(
+                                        "(architecture|glibc|broken) .*|has .*/aplomb-unstarted"))
                 .map(fact -> fact.replace(directory + "/local", "/usr/local"))
                 .forEach(facts::add);
         return new Installation(new RemoteMachine(ssh, facts, List.of()));
@@ -187,6 +190,18 @@ class InstallationTest {
                         "[install] start Aplomb on n1");
         assertThat(installedVersion()).isEqualTo("new");
         assertThat(examine(member).steps()).isEmpty();
+    }
+
+    @Test
+    void replacement_interruptedBeforeTheStart_isFinishedOnAMember() throws Exception {
+        String[] member = {"has aplomb", "has /var/lib/aplomb/cluster/membership"};
+        install(examine(), archive("test ! -e $TEST/moved", "aarch64", "2.17"));
+        Files.createFile(directory.resolve("moved"));
+        program("systemctl", "exit 1");
+        assertThatThrownBy(() -> install(examine(member), archive("true", "aarch64", "2.17")))
+                .isInstanceOf(IOException.class);
+
+        assertThat(examine(member).steps()).containsExactly("start Aplomb on n1");
     }
 
     @Test
