@@ -11,7 +11,6 @@ import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
-import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
  * The examination of a document's events, before they become a tree. An alias counts like a copy of
@@ -68,15 +67,7 @@ final class DocumentCheck {
         };
     }
 
-    /** A password such as {@code !abc} or {@code &abc} would silently become an empty text. */
     private Optional<String> scalar(ScalarEvent scalar) {
-        if (scalar.getTag().filter(tag -> !tag.startsWith(Tag.PREFIX)).isPresent()) {
-            return Optional.of("a value that begins with '!' needs quotes");
-        } else if (scalar.getAnchor().isPresent()
-                && scalar.isPlain()
-                && scalar.getValue().isEmpty()) {
-            return Optional.of("a value that begins with '&' needs quotes");
-        }
         Size size = new Size(1, scalar.getValue().length(), 0);
         scalar.getAnchor().ifPresent(anchor -> anchors.put(anchor, size));
         return add(size);

@@ -15,6 +15,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -23,6 +24,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /**
@@ -35,16 +37,25 @@ public final class YamlReader {
 
     private final String file;
     private final Diagnostics findings;
+    private final Diagnostics slips;
 
+    /** Creates a reader for which a {@link #slip} is an error like any other. */
     public YamlReader(String file, Diagnostics findings) {
+        this(file, findings, findings);
+    }
+
+    /** Creates a reader that reports each {@link #slip} apart from the other errors. */
+    public YamlReader(String file, Diagnostics findings, Diagnostics slips) {
         this.file = file;
         this.findings = findings;
+        this.slips = slips;
     }
 
     /** Returns the root node; empty if the text is empty or not valid YAML. */
     public Optional<Node> parse(String text) {
         List<String> lines = text.lines().toList();
         findings.source(file, lines);
+        slips.source(file, lines);
         // DocumentCheck limits what the aliases stand for, so their number does not matter.
         LoadSettings settings =
                 LoadSettings.builder()
@@ -98,9 +109,23 @@ public final class YamlReader {
             if (problem.isPresent()) {
                 findings.error(position(event.getStartMark()), 1, problem.get());
                 return false;
+            } else if (event instanceof ScalarEvent scalar) {
+                checkQuotes(scalar);
             }
         }
         return true;
+    }
+
+    /** A password such as {@code !abc} or {@code &abc} would silently become an empty text. */
+    private void checkQuotes(ScalarEvent scalar) {
+        SourcePosition at = position(scalar.getStartMark());
+        if (scalar.getTag().filter(tag -> !tag.startsWith(Tag.PREFIX)).isPresent()) {
+            slips.error(at, 1, "a value that begins with '!' needs quotes");
+        } else if (scalar.getAnchor().isPresent()
+                && scalar.isPlain()
+                && scalar.getValue().isEmpty()) {
+            slips.error(at, 1, "a value that begins with '&' needs quotes");
+        }
     }
 
     /** A character that is no space for YAML often causes an error only in the next line. */
@@ -129,6 +154,14 @@ public final class YamlReader {
 
     public void error(Node at, String message, String suggestion) {
         findings.error(position(at.getStartMark()), width(at), message, suggestion);
+    }
+
+    /**
+     * Reports a value that can be read, but is hardly what the user wants. The caller goes on with
+     * that value, because a stored document must open even if it has one.
+     */
+    public void slip(Node at, String message, String suggestion) {
+        slips.error(position(at.getStartMark()), width(at), message, suggestion);
     }
 
     /** Reports an unknown name, with a suggestion from the known ones. */

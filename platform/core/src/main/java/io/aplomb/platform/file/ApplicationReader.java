@@ -95,7 +95,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
             InvisibleCharacters.firstIn(line.text().stripLeading().split("[ \t'\"]", 2)[0])
                     .ifPresent(
                             _ ->
-                                    yaml.error(
+                                    yaml.slip(
                                             line.at(),
                                             "the name of the program has an invisible character",
                                             "type the line again"));
@@ -103,7 +103,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         value.get("tomcat").flatMap(tomcat -> tomcat.get("java-options")).ifPresent(lines::add);
         for (Value line : lines) {
             if (!SecretReferences.in(line.text()).isEmpty()) {
-                yaml.error(
+                yaml.slip(
                         line.at(),
                         "a command line cannot have a secret, because every account can read it",
                         "put the secret into 'environment'");

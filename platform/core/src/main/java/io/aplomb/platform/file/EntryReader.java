@@ -193,7 +193,7 @@ record EntryReader(YamlReader yaml, Value value) {
                     "list the names in 'domains', or use your own 'certificate'");
         }
         if (tls.has("acme") && !tls.has("directory") && domains.size() > MAX_CERTIFICATE_NAMES) {
-            yaml.error(
+            yaml.slip(
                     tls.at(),
                     "the certificate would have %d names; the limit of Let's Encrypt is %d"
                             .formatted(domains.size(), MAX_CERTIFICATE_NAMES),

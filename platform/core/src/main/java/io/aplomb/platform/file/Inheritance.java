@@ -29,7 +29,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  *
  * @param bases returns the text of a file beside the first, if it exists
  */
-record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnostics) {
+record Inheritance(
+        Function<String, Optional<String>> bases, Diagnostics diagnostics, Diagnostics slips) {
     static final String KEY = "extends";
 
     /** A longer chain is a cycle, or too hard to follow. */
@@ -54,7 +55,7 @@ record Inheritance(Function<String, Optional<String>> bases, Diagnostics diagnos
     }
 
     private Optional<Node> read(String file, String text, int basesLeft) {
-        YamlReader yaml = new YamlReader(file, diagnostics);
+        YamlReader yaml = new YamlReader(file, diagnostics, slips);
         Optional<Node> root = yaml.parse(text);
         Optional<Node> reference = root.flatMap(node -> child(node, KEY));
         if (reference.isEmpty()) {

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The reader of platform files. It reports all errors of a file at once. */
@@ -58,8 +59,10 @@ public final class PlatformReader {
      *
      * @param text its text with all that it inherits, which needs no other file
      * @param bases the names of the files that it extends
+     * @param slips the errors that only keep it from being planned or applied
      */
-    public record Result(PlatformFile contents, String text, Set<String> bases) {}
+    public record Result(
+            PlatformFile contents, String text, Set<String> bases, List<Diagnostic> slips) {}
 
     private PlatformReader(YamlReader yaml, Value root, Predicate<String> exists) {
         this.yaml = yaml;
@@ -92,25 +95,48 @@ public final class PlatformReader {
             Predicate<String> exists,
             Function<String, Optional<String>> bases,
             Diagnostics diagnostics) {
+        Optional<Result> result = open(file, text, exists, bases, diagnostics);
+        result.ifPresent(opened -> diagnostics.addAll(opened.slips()));
+        return result.filter(opened -> opened.slips().isEmpty());
+    }
+
+    /**
+     * Like {@link #read(String, String, Predicate, Function, Diagnostics)}, but also returns a file
+     * whose only errors are {@linkplain YamlReader#slip slips}. An earlier release may have applied
+     * and stored such a file, so a new check of what was valid must report a slip.
+     */
+    public static Optional<Result> open(
+            String file,
+            String text,
+            Predicate<String> exists,
+            Function<String, Optional<String>> bases,
+            Diagnostics diagnostics) {
         Diagnostics found = new Diagnostics();
-        YamlReader yaml = new YamlReader(file, found);
+        Diagnostics slips = new Diagnostics();
+        YamlReader yaml = new YamlReader(file, found, slips);
         Set<String> extended = new HashSet<>();
         Function<String, Optional<String>> recorded =
                 name -> {
                     extended.add(name);
                     return bases.apply(name);
                 };
-        Optional<Node> merged = new Inheritance(recorded, found).read(file, text);
+        Optional<Node> merged = new Inheritance(recorded, found, slips).read(file, text);
         Optional<PlatformFile> contents =
                 merged.flatMap(node -> root(yaml, node))
                         .map(root -> new PlatformReader(yaml, root, exists).sites());
-        diagnostics.addAll(
-                found.all().stream().sorted(Comparator.comparing(Diagnostic::position)).toList());
         if (found.hasErrors() || contents.isEmpty()) {
+            diagnostics.addAll(inOrder(slips, found));
             return Optional.empty();
         }
         String whole = extended.isEmpty() ? text : Inheritance.print(merged.orElseThrow());
-        return Optional.of(new Result(contents.get(), whole, Set.copyOf(extended)));
+        return Optional.of(new Result(contents.get(), whole, Set.copyOf(extended), inOrder(slips)));
+    }
+
+    private static List<Diagnostic> inOrder(Diagnostics... lists) {
+        return Stream.of(lists)
+                .flatMap(list -> list.all().stream())
+                .sorted(Comparator.comparing(Diagnostic::position))
+                .toList();
     }
 
     private static Optional<Value> root(YamlReader yaml, Node node) {
@@ -299,7 +325,7 @@ public final class PlatformReader {
         try {
             URI _ = new URI(SecretReferences.replace(url.text(), _ -> "0"));
         } catch (URISyntaxException invalid) {
-            yaml.error(
+            yaml.slip(
                     url.at(),
                     "this is not a URL: " + invalid.getReason(),
                     "percent-encode the characters that a URL cannot have");

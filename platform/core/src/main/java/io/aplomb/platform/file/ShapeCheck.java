@@ -82,11 +82,11 @@ record ShapeCheck(YamlReader yaml) {
         }
         String text = scalar.getValue();
         Matcher unsupported = UNSUPPORTED.matcher(text);
+        boolean isValid = valid.test(text);
         if (unsupported.find()) {
             int character = text.codePointAt(unsupported.start());
             boolean isBreak = character == '\n' || character == '\r';
-            yaml.error(
-                    node,
+            String message =
                     "'%s...' is not valid for %s, because it has %s"
                             .formatted(
                                     shown(text.substring(0, unsupported.start())),
@@ -94,19 +94,25 @@ record ShapeCheck(YamlReader yaml) {
                                     isBreak
                                             ? "a line break"
                                             : "the character "
-                                                    + InvisibleCharacters.name(character)),
+                                                    + InvisibleCharacters.name(character));
+            String remedy =
                     isBreak
                             ? advice.apply(text)
-                            : "remove it; in double quotes, write a backslash twice");
-            return Optional.empty();
-        } else if (!valid.test(text)) {
+                            : "remove it; in double quotes, write a backslash twice";
+            if (isValid) {
+                yaml.slip(node, message, remedy);
+            } else {
+                yaml.error(node, message, remedy);
+            }
+        } else if (!isValid) {
             yaml.error(
                     node,
                     "'%s' is not valid for %s".formatted(shown(text), what),
                     advice.apply(text));
-            return Optional.empty();
         }
-        return Optional.of(new Value(node, text, List.of(), Map.of(), Set.of()));
+        return isValid
+                ? Optional.of(new Value(node, text, List.of(), Map.of(), Set.of()))
+                : Optional.empty();
     }
 
     private static String shown(String text) {
@@ -210,11 +216,10 @@ record ShapeCheck(YamlReader yaml) {
             if (text("a name in " + what, entry.key(), shape.key()).isEmpty()) {
                 continue;
             } else if (yaml.lacksColon(entry)) {
-                yaml.error(
+                yaml.slip(
                         entry.key(),
                         "'%s' has no value".formatted(entry.name()),
                         "add ': VALUE', or put quotes around a value that has a comma");
-                continue;
             }
             child(entry, shape.value()).ifPresent(value -> children.put(entry.name(), value));
         }

@@ -68,8 +68,8 @@ public record Revision(
 
     /** Like {@link #site(String)}, for another text of the file. */
     public Optional<Platform> site(String other, String machine) {
-        return PlatformReader.read("", other, _ -> true, new Diagnostics())
-                .flatMap(file -> file.siteOf(machine))
+        return PlatformReader.open("", other, _ -> true, _ -> Optional.empty(), new Diagnostics())
+                .flatMap(file -> file.contents().siteOf(machine))
                 .map(site -> lab.map(site::inLab).orElse(site));
     }
 

@@ -56,6 +56,7 @@ import java.util.stream.Stream;
  * @param paths the absolute paths of the local files, by the names that it has for them
  * @param lists those that have been listed, by their paths
  * @param facts more {@link LocalFiles#texts}, which come from the machines
+ * @param isChecked whether it is {@link #checked}
  */
 public record Source(
         Path file,
@@ -63,7 +64,8 @@ public record Source(
         PlatformReader.Result parsed,
         Map<String, Path> paths,
         Map<Path, FileList> lists,
-        Map<String, String> facts)
+        Map<String, String> facts,
+        boolean isChecked)
         implements Archives {
     /** The file that marks a machine of a lab. */
     public static final String LAB_MARKER = "/etc/lab/platform";
@@ -81,11 +83,16 @@ public record Source(
     }
 
     /**
-     * Reads a file.
+     * Reads a file that the user is about to plan or apply.
      *
      * @throws IOException with all its errors
      */
     public static Source read(String file) throws IOException {
+        return open(file).checked();
+    }
+
+    /** Reads a file that may have been applied by an earlier release, which checked less. */
+    public static Source open(String file) throws IOException {
         Path path = existing(file);
         Path directory = Objects.requireNonNull(path.toAbsolutePath().getParent()).toRealPath();
         return read(file, path, name -> directory.resolve(name).normalize(), directory::resolve);
@@ -174,6 +181,22 @@ public record Source(
                 directory::resolve);
     }
 
+    /**
+     * Returns a copy for a user who is about to plan or apply the file. It has no slips, and is
+     * compiled only if the machines could run the result. A stored file is not checked, because
+     * nobody could correct it.
+     *
+     * @throws IOException with all its slips
+     */
+    public Source checked() throws IOException {
+        if (!parsed.slips().isEmpty()) {
+            Diagnostics slips = new Diagnostics();
+            slips.addAll(parsed.slips());
+            throw invalid(slips);
+        }
+        return new Source(file, author, parsed, paths, lists, facts, true);
+    }
+
     /** Returns what the file describes. */
     public PlatformFile contents() {
         return parsed.contents();
@@ -181,14 +204,15 @@ public record Source(
 
     /** Returns a copy that compiles for the present operating systems of a site's machines. */
     public Source on(Cluster cluster, Platform site) throws IOException {
-        return new Source(file, author, parsed, paths, lists, new Observer(cluster).systems(site));
+        return new Source(
+                file, author, parsed, paths, lists, new Observer(cluster).systems(site), isChecked);
     }
 
     /** Returns a copy in which a name stands for other files. */
     Source with(String name, FileList files) {
         Map<String, Path> changed = new HashMap<>(paths);
         changed.put(name, files.tree().path());
-        Source source = new Source(file, author, parsed, changed, lists, facts);
+        Source source = new Source(file, author, parsed, changed, lists, facts, isChecked);
         source.lists.put(files.tree().path(), files);
         return source;
     }
@@ -266,24 +290,26 @@ public record Source(
                 parsed,
                 paths,
                 Map.of(),
-                Map.of());
+                Map.of(),
+                false);
     }
 
     private static PlatformReader.Result parse(
             String file, Path path, Predicate<String> exists, Function<String, Path> bases)
             throws IOException {
         Diagnostics diagnostics = new Diagnostics();
-        return PlatformReader.read(
+        return PlatformReader.open(
                         file,
                         TextFile.read(path, YamlReader.MAX_BYTES),
                         exists,
                         name -> BaseFile.text(bases.apply(name)),
                         diagnostics)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "the platform file is not valid\n"
-                                                + diagnostics.render().stripTrailing()));
+                .orElseThrow(() -> invalid(diagnostics));
+    }
+
+    private static IOException invalid(Diagnostics errors) {
+        return new IOException(
+                "the platform file is not valid\n" + errors.render().stripTrailing());
     }
 
     private Path path(String name) {
@@ -346,7 +372,8 @@ public record Source(
     /**
      * Reads the local files of a site, and compiles it.
      *
-     * @throws IOException also if the machines would refuse a part of the result
+     * @throws IOException also if it is {@link #checked}, and the machines would refuse a part of
+     *     the result
      */
     public Desired compile(Platform site) throws IOException {
         Set<Artifact> artifacts = new HashSet<>();
@@ -368,7 +395,9 @@ public record Source(
             artifacts.add(bundleArtifact());
         }
         Desired desired = Desired.of(site, new LocalFiles(artifacts, texts(site)));
-        CompiledCheck.require(desired, parsed.text());
+        if (isChecked) {
+            CompiledCheck.require(desired, parsed.text());
+        }
         return desired;
     }
 

@@ -236,7 +236,13 @@ public final class PlatformBackup implements AutoCloseable {
                                 ? own
                                 : source.paths().getOrDefault(name, own));
         return new Source(
-                other.file(), other.author(), other.parsed(), paths, other.lists(), other.facts());
+                other.file(),
+                other.author(),
+                other.parsed(),
+                paths,
+                other.lists(),
+                other.facts(),
+                other.isChecked());
     }
 
     /** Returns the differences between the platform file in the backup and another. */

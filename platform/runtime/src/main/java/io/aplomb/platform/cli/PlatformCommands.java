@@ -105,9 +105,22 @@ public record PlatformCommands(
     }
 
     private Source source(Arguments command) throws IOException {
-        return command.has(PlatformSpec.BUNDLE)
-                ? bundle(command)
-                : Source.read(PlatformSpec.file(command));
+        return checkedFor(
+                command,
+                command.has(PlatformSpec.BUNDLE)
+                        ? bundle(command)
+                        : Source.open(PlatformSpec.file(command)));
+    }
+
+    /**
+     * Checks the file, unless the command only needs the platform as it was: {@code maintain}
+     * applies nothing, and the file of {@code rebuild} comes from a backup.
+     */
+    static Source checkedFor(Arguments command, Source source) throws IOException {
+        return switch (command.command().getFirst()) {
+            case "maintain", "rebuild" -> source;
+            default -> source.checked();
+        };
     }
 
     static void warn(Source source, PrintStream err) throws IOException {

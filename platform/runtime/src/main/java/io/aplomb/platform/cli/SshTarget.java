@@ -61,7 +61,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
             upgrade(command, Source.describe(invocation.file()));
             return 0;
         }
-        Source source = Source.read(invocation.file());
+        Source source = PlatformCommands.checkedFor(command, Source.open(invocation.file()));
         PlatformFile file = source.contents();
         PlatformCommands.warn(source, err);
         transfer = transfer.withBundle(source);

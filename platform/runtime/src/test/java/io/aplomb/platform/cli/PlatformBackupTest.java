@@ -154,6 +154,23 @@ class PlatformBackupTest {
                 .isEqualTo("rw-r--r--");
     }
 
+    @Test
+    void fileThatPlanNowRefuses_isRebuilt() throws Exception {
+        RequiredTool.path("restic");
+        write("old/api/server", "api");
+        String text = FILE.replace("./server}", "'./server {secret:mail}'}");
+        Source original = Source.open(write("old/site/platform.yaml", text).toString());
+        Path file = Files.createDirectory(directory.resolve("new")).resolve("platform.yaml");
+
+        try (PlatformBackup backup = open(backUp(original))) {
+            assertThat(backup.writeTo(file)).containsExactly("../api");
+            Source restored = backup.source(file.toString());
+
+            assertThat(restored.compile(restored.contents().main()).commands().toString())
+                    .contains("./server {secret:mail}");
+        }
+    }
+
     private static String mode(Path file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
