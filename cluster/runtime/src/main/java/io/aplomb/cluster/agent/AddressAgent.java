@@ -81,9 +81,10 @@ final class AddressAgent implements ResourceAgent {
     @Override
     public MonitorResult monitor(AgentContext context) throws IOException {
         try (Network network = Network.open()) {
-            MonitorResult result = monitor(network, AddressParameters.of(context.call()));
+            AddressParameters wanted = AddressParameters.of(context.call());
+            MonitorResult result = monitor(network, wanted);
             if (result instanceof MonitorResult.Running) {
-                boolean _ = repetitions.startDue(context);
+                boolean _ = repetitions.startDue(context, () -> isPresent(wanted));
             }
             return result;
         }
@@ -184,6 +185,15 @@ final class AddressAgent implements ResourceAgent {
         return network.addresses().stream()
                 .filter(each -> each.address().ip().equals(wanted.ip()))
                 .toList();
+    }
+
+    private static boolean isPresent(AddressParameters wanted) {
+        try (Network network = Network.open()) {
+            return !copies(network, wanted).isEmpty();
+        } catch (SystemCallException failed) {
+            LOG.warn("cannot look for {}: {}", wanted.ip(), failed.getMessage());
+            return false;
+        }
     }
 
     private static Failure noCarrier(AddressParameters wanted) {

@@ -57,6 +57,9 @@ public interface AgentServices {
     /** Returns whether this node is in the partition that has quorum. */
     boolean hasQuorum();
 
+    /** Returns whether this node's lease is valid. Does not block. */
+    boolean holdsLease();
+
     /** Returns a node attribute. */
     Optional<String> attribute(String node, String name, Store store) throws RequestFailedException;
 

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,6 +20,10 @@ import org.slf4j.LoggerFactory;
  * request of another node, which had timed out, after that of this one. The address then leads
  * elsewhere, and no node sees that. The node that has the address therefore repeats the command a
  * few times. A monitor that has just found the address starts it, and does not wait for it.
+ *
+ * <p>A repetition must not take the address from a successor. It is therefore killed when the node
+ * loses its lease or the address. A thread of its own checks that, since the monitors may have
+ * ended.
  */
 final class MoveRepetitions {
     private static final Logger LOG = LoggerFactory.getLogger(MoveRepetitions.class);
@@ -35,13 +40,15 @@ final class MoveRepetitions {
 
     private static final Duration RUN_LIMIT = Duration.ofSeconds(60);
 
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
     /** The time for a killed command to exit. */
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(2);
 
     private final LongSupplier nowMs;
     private final Map<String, Schedule> byResource = new ConcurrentHashMap<>();
 
-    private record Run(Thread thread, Interruption interruption, long startedMs) {}
+    private record Run(Thread thread, Interruption interruption) {}
 
     private static final class Schedule {
         final Deque<Long> dueMs = new ArrayDeque<>();
@@ -63,8 +70,12 @@ final class MoveRepetitions {
         }
     }
 
-    /** Starts a repetition if one is due, and returns whether it has. Does not block. */
-    boolean startDue(AgentContext monitor) {
+    /**
+     * Starts a repetition if one is due, and returns whether it has. Does not block.
+     *
+     * @param hasAddress whether the node has the address now; also called on another thread
+     */
+    boolean startDue(AgentContext monitor, BooleanSupplier hasAddress) {
         Schedule schedule = byResource.get(monitor.call().resource());
         if (schedule == null) {
             return false;
@@ -72,15 +83,18 @@ final class MoveRepetitions {
         long atMs = nowMs.getAsLong();
         Run last = schedule.last;
         if (last != null && last.thread().isAlive()) {
-            if (atMs - last.startedMs() > RUN_LIMIT.toMillis()) {
-                last.interruption().abort(true);
-            }
             return false;
         }
         schedule.dueMs.removeIf(dueMs -> atMs - dueMs > MAX_LATENESS.toMillis());
-        if (!schedule.dueMs.removeIf(dueMs -> dueMs <= atMs)) {
+        BooleanSupplier mayRun =
+                () ->
+                        nowMs.getAsLong() - atMs <= RUN_LIMIT.toMillis()
+                                && monitor.cluster().holdsLease()
+                                && hasAddress.getAsBoolean();
+        if (schedule.dueMs.stream().noneMatch(dueMs -> dueMs <= atMs) || !mayRun.getAsBoolean()) {
             return false;
         }
+        schedule.dueMs.removeIf(dueMs -> dueMs <= atMs);
         Interruption interruption = new Interruption();
         AgentContext own =
                 new AgentContext(
@@ -90,8 +104,23 @@ final class MoveRepetitions {
                         monitor.secrets(),
                         interruption);
         Thread thread = Thread.ofPlatform().daemon().name("address-move").start(() -> repeat(own));
-        schedule.last = new Run(thread, interruption, atMs);
+        Run run = new Run(thread, interruption);
+        schedule.last = run;
+        Thread.ofPlatform().daemon().name("address-move-guard").start(() -> guard(run, mayRun));
         return true;
+    }
+
+    private static void guard(Run run, BooleanSupplier mayRun) {
+        try {
+            boolean ended = false;
+            while (!ended && mayRun.getAsBoolean()) {
+                ended = run.thread().join(CHECK_INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            run.interruption().abort(true);
+        }
     }
 
     /**

@@ -84,6 +84,11 @@ final class AgentRequestHandler implements AgentServices {
     }
 
     @Override
+    public boolean holdsLease() {
+        return node.leaseLeftMs() > 0;
+    }
+
+    @Override
     public Optional<String> attribute(String nodeName, String name, Store store) {
         DampenedChange change =
                 store == Store.TRANSIENT ? dampened.get(new Key(nodeName, name)) : null;

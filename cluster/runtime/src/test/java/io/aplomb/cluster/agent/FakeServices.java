@@ -12,6 +12,7 @@ final class FakeServices implements AgentServices {
     final Map<String, String> attributes = new ConcurrentHashMap<>();
     final Map<String, String> options = new ConcurrentHashMap<>();
     volatile boolean refuses;
+    volatile boolean leased = true;
 
     private static String key(String node, String name, Store store) {
         return node + "/" + store + "/" + name;
@@ -30,6 +31,11 @@ final class FakeServices implements AgentServices {
     @Override
     public boolean hasQuorum() {
         return true;
+    }
+
+    @Override
+    public boolean holdsLease() {
+        return leased;
     }
 
     @Override

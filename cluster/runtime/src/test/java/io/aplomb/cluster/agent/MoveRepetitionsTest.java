@@ -8,13 +8,18 @@ import io.aplomb.testkit.Polling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MoveRepetitionsTest {
     @TempDir Path directory;
     private final AtomicLong nowS = new AtomicLong();
+    private final AtomicBoolean hasAddress = new AtomicBoolean(true);
+    private final FakeServices cluster = new FakeServices();
     private final MoveRepetitions repetitions = new MoveRepetitions(() -> nowS.get() * 1000);
 
     private AgentContext started(String command) {
@@ -33,14 +38,14 @@ class MoveRepetitionsTest {
         return new AgentContext(
                 call,
                 AgentPaths.of("node", directory),
-                new FakeServices(),
+                cluster,
                 new SecretExpansion(_ -> directory.toString()),
                 new Interruption());
     }
 
     private boolean startsAt(long seconds, AgentContext monitor) {
         nowS.set(seconds);
-        return repetitions.startDue(monitor);
+        return repetitions.startDue(monitor, hasAddress::get);
     }
 
     @Test
@@ -69,16 +74,38 @@ class MoveRepetitionsTest {
     }
 
     @Test
-    void runningCommand_isKilledByAStop() throws Exception {
-        AgentContext monitor = started("echo $$ >new; mv new pid; exec sleep 600");
+    void repetition_waitsForTheLeaseAndTheAddress() throws Exception {
+        AgentContext monitor = started("true");
+        cluster.leased = false;
+        assertThat(startsAt(30, monitor)).isFalse();
+
+        cluster.leased = true;
+        hasAddress.set(false);
+        assertThat(startsAt(31, monitor)).isFalse();
+
+        hasAddress.set(true);
+        assertThat(startsAt(32, monitor)).isTrue();
+        repetitions.cancel(monitor.call());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "lease", "address", "deadline"})
+    void runningCommand_isKilledWithItsChildren_withoutAMonitor(String cause) throws Exception {
+        AgentContext monitor = started("sleep 600 & echo $! >new; mv new pid; wait");
         Path file = directory.resolve("pid");
         assertThat(startsAt(30, monitor)).isTrue();
         Polling.await("the command", () -> Files.exists(file), () -> "it has not started");
         ProcessHandle command =
                 ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
 
-        repetitions.cancel(monitor.call());
+        switch (cause) {
+            case "stop" -> repetitions.cancel(monitor.call());
+            case "lease" -> cluster.leased = false;
+            case "address" -> hasAddress.set(false);
+            default -> nowS.set(91);
+        }
 
-        Polling.await("its end", () -> !command.isAlive(), () -> "it still runs");
+        // An orphan that nobody has reaped yet counts as alive, but has no program.
+        Polling.await("its end", () -> command.info().command().isEmpty(), () -> "it still runs");
     }
 }
