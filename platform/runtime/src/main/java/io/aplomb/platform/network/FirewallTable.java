@@ -4,6 +4,7 @@ import io.aplomb.base.Bytes;
 import io.aplomb.base.net.InternalPort;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
+import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.nftables.Batch;
 import io.aplomb.linux.nftables.Expression;
 import io.aplomb.linux.nftables.Expression.Base;
@@ -28,6 +29,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The nftables table that closes the internal ports. It outlives the daemon. Not thread-safe.
@@ -38,9 +41,11 @@ import java.util.Objects;
  *
  * <p>Each packet for this machine is checked both before and after destination NAT. Docker
  * publishes a port by translating it to a container's address, and such a packet never reaches the
- * input hook. Another rule may instead translate a public port to an internal one.
+ * input hook. Another rule may instead translate a public port to an internal one. The first check
+ * needs the kernel module nft_fib_inet, and is left out if the kernel lacks it.
  */
 final class FirewallTable {
+    private static final Logger LOG = LoggerFactory.getLogger(FirewallTable.class);
     private static final String TABLE = "aplomb-platform";
     private static final String INPUT = "input";
     private static final String PREROUTING = "prerouting";
@@ -73,13 +78,20 @@ final class FirewallTable {
     private record Admission(List<String> senders, List<String> tunneled) {}
 
     private final String device;
+    private final Expression destinationType;
     private List<InternalPort> installed = List.of();
     private List<String> installedPeers = List.of();
     private int generation;
 
     /** Creates the object for a machine whose tunnel has a device of this name. */
     FirewallTable(String device) {
+        this(device, new Expression.DestinationType(VALUE));
+    }
+
+    /** For tests, which replace the expression of nft_fib_inet by one that the kernel refuses. */
+    FirewallTable(String device, Expression destinationType) {
         this.device = device;
+        this.destinationType = destinationType;
     }
 
     /**
@@ -95,10 +107,11 @@ final class FirewallTable {
         try (NfTables tables = NfTables.open()) {
             int before = tables.generation();
             if (before != generation || !ports.equals(installed) || !peers.equals(installedPeers)) {
-                tables.apply(
-                        ports.isEmpty()
-                                ? new Batch().removeTable(Family.INET, TABLE)
-                                : table(ports, peers));
+                if (ports.isEmpty()) {
+                    tables.apply(new Batch().removeTable(Family.INET, TABLE));
+                } else {
+                    install(tables, ports, peers);
+                }
                 installed = ports;
                 installedPeers = peers;
                 generation = before + 1;
@@ -106,18 +119,39 @@ final class FirewallTable {
         }
     }
 
+    /** Tries both checks in one batch, so that a replacement never opens a published port. */
+    private void install(NfTables tables, List<InternalPort> ports, List<String> peers)
+            throws SystemCallException {
+        try {
+            tables.apply(withPrerouting(table(ports, peers)));
+        } catch (SystemCallException refused) {
+            tables.apply(table(ports, peers));
+            if (refused.errno() != SystemCallException.ENOENT
+                    && refused.errno() != SystemCallException.EOPNOTSUPP) {
+                throw refused;
+            }
+            LOG.warn(
+                    "the internal ports are closed, except those that Docker publishes, which need the kernel module nft_fib_inet: {}",
+                    refused.getMessage());
+        }
+    }
+
+    private Batch withPrerouting(Batch batch) {
+        addBaseChain(batch, PREROUTING, Hook.Point.PREROUTING, BEFORE_TRANSLATION);
+        add(
+                batch,
+                PREROUTING,
+                destinationType,
+                compare(Relation.EQUAL, inHostOrder(Expression.DestinationType.LOCAL)),
+                new Decide(new Verdict.Goto(PORTS)));
+        return batch;
+    }
+
     private Batch table(List<InternalPort> ports, List<String> peers) {
         Batch batch =
                 new Batch()
                         .clearTable(Family.INET, TABLE)
                         .addChain(Family.INET, TABLE, PORTS, null);
-        addBaseChain(batch, PREROUTING, Hook.Point.PREROUTING, BEFORE_TRANSLATION);
-        add(
-                batch,
-                PREROUTING,
-                new Expression.DestinationType(VALUE),
-                compare(Relation.EQUAL, inHostOrder(Expression.DestinationType.LOCAL)),
-                new Decide(new Verdict.Goto(PORTS)));
         addBaseChain(batch, INPUT, Hook.Point.INPUT, 0);
         add(batch, INPUT, new Decide(new Verdict.Goto(PORTS)));
         Map<Admission, String> chains = new HashMap<>();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.base.net.InternalPort;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.lab.fixture.NetworkThread;
+import io.aplomb.linux.nftables.Expression;
+import io.aplomb.linux.nftables.Verdict;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.network.MachineNetwork.Settings;
 import io.aplomb.testkit.RequiredPrivileges;
@@ -27,6 +29,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -98,6 +101,28 @@ class MachineNetworkTest {
 
         first.enforce(Settings.NONE);
         assertThat(first.shell("nft list ruleset")).isEmpty();
+    }
+
+    /** The kernel answers ENOENT for a missing chain, as it does for a missing module. */
+    @Test
+    void firewall_holds_ifTheKernelRefusesThePreroutingRule() throws Exception {
+        String server = first.addAddress("192.0.2.1");
+        String member = second.addAddress("192.0.2.2");
+        String stranger = second.addAddress("192.0.2.9");
+        first.listen(PORT);
+        FirewallTable table =
+                new FirewallTable(first.device, new Expression.Decide(new Verdict.Goto("missing")));
+
+        first.namespace.run(
+                () -> {
+                    table.enforce(
+                            List.of(InternalPort.tcp(PORT).admitting(List.of(member))), List.of());
+                    return true;
+                });
+
+        assertThat(first.shell("nft list ruleset")).doesNotContain("prerouting");
+        assertThat(second.connects(member, server, PORT, ANSWER_MS)).isTrue();
+        assertThat(second.connects(stranger, server, PORT, REFUSAL_MS)).isFalse();
     }
 
     /** Docker publishes a port with such a rule. */
