@@ -64,6 +64,11 @@ public final class SecretReferences {
         return names;
     }
 
+    /** Returns whether a value has a reference of the form {@link #inUrl}. */
+    public static boolean hasEncoded(String value) {
+        return REFERENCE.matcher(value).results().anyMatch(match -> match.group(2) != null);
+    }
+
     /** Replaces each reference by the function's result for it. */
     public static String replace(String value, Function<Reference, String> values) {
         return REFERENCE

@@ -364,14 +364,21 @@ public record Desired(
                 .toList();
     }
 
-    /**
-     * Returns the signs of the requirements, accounts and artifacts that a machine is examined for.
-     */
+    /** Returns whether the nodes need the sign {@link Requirement#DAEMON}. */
+    public boolean needsCurrentDaemon() {
+        return requirements.stream().anyMatch(Requirement::isOfAnApplication)
+                || Stream.of(address, instances, background, builds, releases, alerts)
+                        .map(Object::toString)
+                        .anyMatch(SecretReferences::hasEncoded);
+    }
+
+    /** Returns the signs of the daemon, requirements, accounts and artifacts of a machine. */
     public List<String> signs(String machine) {
         return Stream.of(
                         requirements.stream()
                                 .filter(each -> each.machine().equals(machine))
                                 .flatMap(each -> each.anyOf().stream()),
+                        Stream.of(Requirement.DAEMON),
                         accounts(machine).stream().map(Requirement::sign),
                         builds.stream().map(Build::sign),
                         artifacts.getOrDefault(machine, Set.of()).stream().map(Artifact::path))

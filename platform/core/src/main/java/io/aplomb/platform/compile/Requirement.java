@@ -41,6 +41,12 @@ public record Requirement(
                     + " || dpkg-query -W -f '${db:Status-Status} ${Package}, ${Provides},\\n'"
                     + " | grep -E '^(installed|triggers)' | grep -qF -e \" ${sign#*:},\" -e \" ${sign#*:} (\"";
 
+    /**
+     * The sign of a daemon that knows {@code {secret:NAME:url}} and {@link #PACKAGE}. An earlier
+     * one looks for a program of this name, and finds none.
+     */
+    public static final String DAEMON = "aplomb:url-secrets-and-packages";
+
     private static final String PROGRAM = "the program ";
 
     /** The programs that Debian has in a package of the same name. */

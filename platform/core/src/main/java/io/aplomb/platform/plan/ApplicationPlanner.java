@@ -83,6 +83,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
                     "%s has other instances than the last file that was applied completely; finish or undo that change with aplomb apply"
                             .formatted(application));
         }
+        new MachineSteps(draft).checkDaemons();
         new AbsenceSteps(draft).adapt(List.of());
         return new Plan(
                 List.of(), draft.changes, draft.confirmations, draft.obstacles, draft.notes, false);

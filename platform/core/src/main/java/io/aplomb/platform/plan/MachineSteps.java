@@ -114,7 +114,24 @@ record MachineSteps(Draft draft) {
                     .ifPresent(draft.obstacles::add);
         }
         observed.nodes().forEach(node -> check(node, changing));
+        checkDaemons();
         checkRequirements();
+    }
+
+    /** Refuses a platform that a node would misread, as during a rolling upgrade. */
+    void checkDaemons() {
+        List<String> outdated = platform().nodes().stream().filter(this::isOutdated).toList();
+        if (!outdated.isEmpty() && draft.desired.needsCurrentDaemon()) {
+            draft.obstacles.add(
+                    "Aplomb on %s is too old for passwords in URLs and for 'packages'; upgrade it first, with its package or with: aplomb machine upgrade"
+                            .formatted(String.join(", ", outdated)));
+        }
+    }
+
+    private boolean isOutdated(String machine) {
+        return draft.observed.machines().containsKey(machine)
+                && !draft.isOffline(machine)
+                && !draft.observed.has(machine, Requirement.DAEMON);
     }
 
     private void check(NodeStatus node, boolean changing) {
@@ -178,6 +195,9 @@ record MachineSteps(Draft draft) {
         Optional<String> restored = new RebuildSteps(draft).certificatePath();
         Map<String, Set<String>> lacking = new LinkedHashMap<>();
         for (Requirement each : draft.desired.requirements()) {
+            if (each.isOfAnApplication() && isOutdated(each.machine())) {
+                continue; // Its daemon denies every package, and checkDaemons has refused it.
+            }
             if (each.anyOf().stream()
                     .noneMatch(
                             sign ->

@@ -46,6 +46,9 @@ final class LocalSystem {
     }
 
     private static boolean has(String sign) throws IOException, InterruptedException {
+        if (sign.equals(Requirement.DAEMON)) {
+            return true;
+        }
         if (sign.startsWith(Requirement.USER)) {
             String[] account = sign.substring(Requirement.USER.length()).split(":", 2);
             return account.length == 1

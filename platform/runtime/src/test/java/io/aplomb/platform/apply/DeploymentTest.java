@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.node.SourceTree;
+import io.aplomb.platform.plan.Origin;
 import io.aplomb.platform.plan.Revision;
 import io.aplomb.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +43,8 @@ class DeploymentTest {
                 workers: {mail: ./mail}
                 jobs: {clean: {schedule: "0 3 * * *", command: ./clean}}
             """;
+    private static final String WITH_DATABASE =
+            FILE + "database: {engine: postgresql, on: [n1, n2]}\n";
 
     @TempDir private Path directory;
     private FakeCluster cluster = new FakeCluster("n1");
@@ -411,6 +414,42 @@ class DeploymentTest {
         assertThatThrownBy(() -> apply(FILE, 1)).hasMessageContaining("--confirm undo");
         assertThatThrownBy(() -> apply(FILE, 0)).hasMessageContaining("--confirm undo");
         assertThat(apply(FILE, 2)).isEmpty();
+    }
+
+    @Test
+    void apply_refusesAnOutdatedDaemon_onlyIfItWouldMisreadThePlatform() throws Exception {
+        apply(FILE, 1);
+        cluster.outdated.add("n2");
+        assertThat(apply(FILE, 2)).isNotEmpty();
+
+        for (String yaml : List.of(WITH_DATABASE, FILE + "    packages: [curl]\n")) {
+            assertThatThrownBy(() -> apply(yaml, 2))
+                    .hasMessageContainingAll("Aplomb on n2 is too old", "aplomb machine upgrade")
+                    .hasMessageNotContaining("lacks");
+            assertThat(cluster.log).isEmpty();
+        }
+
+        cluster.outdated.clear();
+        assertThat(apply(WITH_DATABASE, 2)).isNotEmpty();
+    }
+
+    @Test
+    void deployAndRollback_withAnOutdatedDaemon_changeNothing() throws Exception {
+        apply(WITH_DATABASE, 1);
+        Origin first = cluster.applications.history.of("web").getLast().origin().orElseThrow();
+        apply(WITH_DATABASE, 2);
+        Path files = Files.createDirectories(directory.resolve("input/web"));
+        Files.writeString(files.resolve("server"), "version 3");
+        Files.writeString(files.resolve("lock"), lockFile);
+        cluster.outdated.add("n2");
+        cluster.log.clear();
+        ApplicationChange change = new ApplicationChange(cluster, "web", printed::add);
+
+        assertThatThrownBy(() -> change.release(new SourceTree(files, "web", true), "ci", ""))
+                .hasMessageContaining("Aplomb on n2 is too old");
+        assertThatThrownBy(() -> change.returnTo(first))
+                .hasMessageContaining("Aplomb on n2 is too old");
+        assertThat(cluster.log).isEmpty();
     }
 
     @Test

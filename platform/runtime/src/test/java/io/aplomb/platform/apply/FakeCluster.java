@@ -32,6 +32,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
+import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.network.FakeNetwork;
 import io.aplomb.platform.node.FakeApplications;
@@ -90,6 +91,10 @@ final class FakeCluster implements Cluster {
     Journal journal = Journal.EMPTY;
     final Map<String, Map<String, String>> files = new HashMap<>();
     final Set<String> lacking = new HashSet<>();
+
+    /** The machines whose daemon takes the newer signs for the names of programs. */
+    final Set<String> outdated = new HashSet<>();
+
     final Set<String> offline = new HashSet<>();
 
     /** The machines that work, but do not report their status. */
@@ -532,6 +537,10 @@ final class FakeCluster implements Cluster {
     }
 
     boolean has(String machine, String sign) {
+        if (outdated.contains(machine)
+                && (sign.equals(Requirement.DAEMON) || sign.startsWith(Requirement.PACKAGE))) {
+            return false;
+        }
         if (sign.startsWith("user:app-")) {
             return accounts.contains(machine + " " + sign);
         }

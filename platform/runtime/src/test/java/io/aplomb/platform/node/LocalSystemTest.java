@@ -3,12 +3,19 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aplomb.platform.compile.Requirement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LocalSystemTest {
+    @Test
+    void present_signsOfDaemons_areOnlyTheKnownOne() throws Exception {
+        assertThat(LocalSystem.present(List.of(Requirement.DAEMON, "aplomb:later")))
+                .containsExactly(Requirement.DAEMON);
+    }
+
     /** Each Debian system has a package that provides {@code awk}, and none of that name. */
     @Test
     void present_packages_areThoseThatAreInstalledOrProvided() throws Exception {
