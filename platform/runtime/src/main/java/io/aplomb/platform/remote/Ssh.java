@@ -139,11 +139,14 @@ public record Ssh(
         String mark = "SSH_APLOMB_COMMAND=" + UUID.randomUUID();
         List<String> marked = Stream.concat(Stream.of("env", mark), command.stream()).toList();
         boolean shown = !terminal && ThisComputer.isOutputATerminal();
+        // On a shared connection, ssh ends at SIGINT even if that signal was ignored.
+        Ssh connection = terminal ? this : new Ssh(machine, destination, environment);
         ProcessBuilder builder =
-                remote(terminal ? marked : delimited(marked), terminal).inheritIO();
+                connection.remote(terminal ? marked : delimited(marked), terminal).inheritIO();
         builder.command().addAll(1, options);
-        // After Ctrl-C, ssh must remain until the command has ended.
-        builder.command().addAll(0, List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+        // After Ctrl-C or timeout(1), ssh must remain until the command has ended.
+        builder.command()
+                .addAll(0, List.of("/bin/sh", "-c", "trap '' INT TERM; exec \"$@\"", "sh"));
         if (!terminal) {
             builder.redirectOutput(Redirect.PIPE).redirectError(Redirect.PIPE);
         }
@@ -222,7 +225,7 @@ public record Ssh(
         } catch (IOException | InterruptedException failed) {
             LOG.warn("the command may still be running on {}: {}", machine, failed.getMessage());
         } finally {
-            ssh.destroy();
+            ssh.destroyForcibly();
         }
     }
 
