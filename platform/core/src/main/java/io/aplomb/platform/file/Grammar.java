@@ -297,7 +297,9 @@ final class Grammar {
                     "an address or a network, such as 198.51.100.0/24");
     private static final Named REDIRECTS =
             new Named(
-                    new Text(HOST.pattern() + "|" + PAGE.pattern(), "a domain name or a path"),
+                    new Text(
+                            HOST.pattern() + "|" + PAGE.pattern(),
+                            "a domain name, or a path of ASCII letters, digits and the characters _ . ~ / -"),
                     new Text(
                             HOST.pattern()
                                     + "|(/|[A-Za-z][A-Za-z0-9+.-]*:)[\\w.~:@/?#\\[\\]!$&'()*+,;=%-]*",

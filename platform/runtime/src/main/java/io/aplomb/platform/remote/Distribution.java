@@ -80,7 +80,7 @@ record Distribution(PackagedFiles files, String version, ProgramSystem system, S
         values.load(new ByteArrayInputStream(description));
         if (!values.keySet().containsAll(List.of("version", "architecture", "glibc"))) {
             throw new IOException(
-                    "%s has no %s; name the file aplomb-VERSION-linux-PROCESSOR.tar.gz of a version after 1.0.0-rc3"
+                    "%s has no %s, so it is not a package for the machines, or one of an earlier version; name the file aplomb-VERSION-linux-PROCESSOR.tar.gz"
                             .formatted(files.path(), DESCRIPTION));
         }
         return new Distribution(

@@ -101,7 +101,12 @@ record PortConflicts(Platform platform, RemoteMachine machine) {
                     each.program() instanceof Program.Service
                             || each.program() instanceof Program.Agent;
             if (each.on().contains(name) && !adopted) {
-                each.allPorts().forEach(port -> needs.add(movable(port, own, each.name(), "")));
+                // Most applications listen on all addresses, whichever they are given.
+                each.allPorts()
+                        .forEach(
+                                port ->
+                                        needs.add(
+                                                movable(port, Optional.empty(), each.name(), "")));
             }
         }
         needs.addAll(dataNeeds(name, own));

@@ -192,7 +192,13 @@ class ExaminationTest {
             assertThat(obstacles(server, listener(address, "other"))).as(address).hasSize(1);
             assertThat(obstacles(server, listener(address, "other"), MEMBER)).isEmpty();
         }
-        for (String address : List.of("127.0.0.1:8080", "[::]:8080", "127.0.0.53%lo:53", "*:800")) {
+        for (String address : List.of("127.0.0.1:8080", "[::]:8080")) {
+            assertThat(obstacles(server, listener(address, "other")))
+                    .singleElement()
+                    .asString()
+                    .contains("needs port 8080");
+        }
+        for (String address : List.of("127.0.0.1:2224", "127.0.0.53%lo:53", "*:800")) {
             assertThat(obstacles(server, listener(address, "other"))).as(address).isEmpty();
         }
         assertThat(obstacles(server, listener("0.0.0.0:5432", "postgres"))).isEmpty();
