@@ -234,7 +234,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 .findFirst();
     }
 
-    private void await(Duration limit, Maintenance state, Cluster.Condition condition)
+    private void await(Duration limit, Maintenance state, CommandSession.Condition condition)
             throws IOException, InterruptedException {
         Optional<String> problem = poll(limit, state, condition);
         if (problem.isPresent() || !isCurrent(state)) {
@@ -245,7 +245,8 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
     }
 
     /** Waits for a condition or for another state. The cluster may fail to answer meanwhile. */
-    private Optional<String> poll(Duration limit, Maintenance state, Cluster.Condition condition)
+    private Optional<String> poll(
+            Duration limit, Maintenance state, CommandSession.Condition condition)
             throws IOException, InterruptedException {
         CatchUpProgress catchUp = new CatchUpProgress();
         return cluster.poll(
