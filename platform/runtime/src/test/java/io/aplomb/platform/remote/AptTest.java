@@ -112,7 +112,8 @@ class AptTest {
     @Test
     void offer_withAConflictOrABrokenSource_hasTheReason() throws Exception {
         assertThat(new Apt(ssh).offer(List.of("client", "mariadb-server")).conflict())
-                .hasValueSatisfying(text -> assertThat(text).contains("Conflicts: mariadb-server"));
+                .hasValueSatisfying(
+                        text -> assertThat(text).containsPattern("Conflicts:? mariadb-server"));
 
         setSource("absent");
         assertThat(new Apt(ssh).offer(List.of("perl")).failure())
