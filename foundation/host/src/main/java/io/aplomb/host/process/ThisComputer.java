@@ -46,7 +46,8 @@ public final class ThisComputer {
     }
 
     /**
-     * Returns whether standard output is a terminal. The JDK tells that only together with input.
+     * Returns whether standard output is a terminal. {@link System#console} also requires standard
+     * input to be one.
      */
     public static boolean isOutputATerminal() throws IOException, InterruptedException {
         return new ProcessBuilder("/bin/sh", "-c", "test -t 1").inheritIO().start().waitFor() == 0;
@@ -56,7 +57,7 @@ public final class ThisComputer {
      * Runs a script in {@code /}, without input and with {@link SystemPrograms#ENVIRONMENT}.
      * Returns the beginning of its output, or nothing if it fails or takes too long.
      *
-     * @param prefix the words before the shell, such as those that change the account
+     * @param prefix the command that starts the shell, such as setpriv(1); may be empty
      */
     public static Optional<String> output(List<String> prefix, String script, String... arguments)
             throws IOException, InterruptedException {

@@ -21,7 +21,7 @@ final class CommandPrograms {
                     "alias|case|cd|command|eval|exec|exit|export|for|hash|if|read|readonly|set"
                             + "|source|time|trap|type|ulimit|umask|unset|until|wait|while");
 
-    /** The words among those that leave the search for the next program as it is. */
+    /** The built-in commands that do not change how the shell finds the next program. */
     private static final Set<String> HARMLESS = Set.of("cd", "set", "ulimit", "umask");
 
     /** Any other path may be a file of the release, or one that an earlier command writes. */

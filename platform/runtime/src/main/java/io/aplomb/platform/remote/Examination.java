@@ -47,7 +47,7 @@ public record Examination(Desired desired, RemoteSite site, boolean rebuild) {
     }
 
     /**
-     * Examines a machine again after its installation. Nothing tells beforehand which programs an
+     * Examines a machine again after its installation. It is not known beforehand which programs an
      * application's own packages have, or which ports their services take.
      */
     public List<String> remaining(RemoteMachine before) throws IOException, InterruptedException {
