@@ -6,8 +6,10 @@ import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.node.LogLine;
 import io.aplomb.platform.node.LogQuery;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,8 +17,17 @@ import org.slf4j.LoggerFactory;
 record LastOutput(Cluster cluster, String application, Definition definition) {
     private static final Logger LOG = LoggerFactory.getLogger(LastOutput.class);
 
-    /** Enough for the end of a stack trace. */
-    private static final int LINES = 10;
+    /** Enough for a Java exception with several causes, each of which has its own stack. */
+    private static final int LINES_READ = 500;
+
+    /** Enough for an error, and for what the program has printed since it was started again. */
+    private static final int LINES_SHOWN = 40;
+
+    private static final int FRAMES_SHOWN = 3;
+
+    /** A frame as Java, Node.js, .NET, Ruby and PHP print it, after the message of the error. */
+    private static final Pattern FRAME =
+            Pattern.compile("\\s+(at |from \\S+:\\d|\\.\\.\\. \\d+ )|#\\d+ ");
 
     /**
      * Returns lines that each begin with a newline, or an empty text if there is no output.
@@ -31,7 +42,7 @@ record LastOutput(Cluster cluster, String application, Definition definition) {
             if (source.isPresent()
                     && each.reachable()
                     && (machine.isEmpty() || machine.equals(each.name()))) {
-                List<String> lines = read(each.name(), source.get());
+                List<String> lines = excerpt(read(each.name(), source.get()));
                 if (!lines.isEmpty()) {
                     text.append("\nthe end of its log on %s:".formatted(each.name()));
                     lines.forEach(line -> text.append("\n  ").append(line));
@@ -41,12 +52,27 @@ record LastOutput(Cluster cluster, String application, Definition definition) {
         return text.toString();
     }
 
+    /** Returns the last lines, without empty ones and with only the first frames of each stack. */
+    static List<String> excerpt(List<String> lines) {
+        List<String> kept = new ArrayList<>();
+        int frames = 0;
+        for (String line : lines) {
+            frames = FRAME.matcher(line).lookingAt() ? frames + 1 : 0;
+            if (frames == FRAMES_SHOWN + 1) {
+                kept.add("    ...");
+            } else if (frames <= FRAMES_SHOWN && !line.isBlank()) {
+                kept.add(line);
+            }
+        }
+        return kept.subList(Math.max(0, kept.size() - LINES_SHOWN), kept.size());
+    }
+
     private List<String> read(String machine, String source) {
         try {
             return cluster
                     .machine(machine)
                     .applications()
-                    .logs(new LogQuery(application, source, 0, LINES))
+                    .logs(new LogQuery(application, source, 0, LINES_READ))
                     .stream()
                     .filter(line -> line.source().equals(source))
                     .map(LogLine::printable)
