@@ -1,5 +1,22 @@
 package io.aplomb.platform.file;
 
+import static io.aplomb.platform.file.CommonShapes.ADDRESSES;
+import static io.aplomb.platform.file.CommonShapes.DATABASE_NAME;
+import static io.aplomb.platform.file.CommonShapes.HOST;
+import static io.aplomb.platform.file.CommonShapes.LINE;
+import static io.aplomb.platform.file.CommonShapes.LOCAL_PATH;
+import static io.aplomb.platform.file.CommonShapes.MACHINE;
+import static io.aplomb.platform.file.CommonShapes.MACHINES;
+import static io.aplomb.platform.file.CommonShapes.MAIL;
+import static io.aplomb.platform.file.CommonShapes.NAME;
+import static io.aplomb.platform.file.CommonShapes.PATH;
+import static io.aplomb.platform.file.CommonShapes.PORT;
+import static io.aplomb.platform.file.CommonShapes.PREFIXED_ADDRESS;
+import static io.aplomb.platform.file.CommonShapes.SIZE;
+import static io.aplomb.platform.file.CommonShapes.WORD;
+import static io.aplomb.platform.file.Shape.Key.optional;
+import static io.aplomb.platform.file.Shape.Key.required;
+
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.file.Shape.Choice;
@@ -18,51 +35,6 @@ import java.util.List;
  * generated configurations.
  */
 final class Grammar {
-    /** The longest name that the DNS allows (RFC 1035 section 2.3.4). */
-    private static final int HOST_BYTES = 253;
-
-    private static final Text NAME =
-            new Text(
-                    "[a-z][a-z0-9-]{0,23}",
-                    "up to 24 lower-case letters, digits and '-', beginning with a letter");
-    private static final Text MACHINE =
-            new Text("[A-Za-z0-9][A-Za-z0-9.-]{0,62}", "a host name, as uname -n prints it");
-    private static final Text HOST =
-            new Text(
-                    "[A-Za-z0-9][A-Za-z0-9.-]*",
-                    "a domain name, such as www.example.org",
-                    HOST_BYTES);
-    private static final Text ADDRESS = new Text("[0-9A-Fa-f:.]+", "an IP address");
-    private static final Text PREFIXED_ADDRESS =
-            new Text(
-                    "[0-9A-Fa-f:.]+(/[1-9][0-9]{0,2})?",
-                    "an IP address, such as 192.0.2.100 or 192.0.2.100/24");
-    private static final Text PATH =
-            new Text("(/[A-Za-z0-9_.+@-]+)+", "an absolute path without spaces");
-    private static final Text LOCAL_PATH = new Text(".+", "a path");
-    private static final Text PREFIX =
-            new Text("/|(/[A-Za-z0-9_.~-]+)+/?", "a path, such as /master");
-    private static final Text PAGE = new Text("/[A-Za-z0-9_.~/-]*", "a path, such as /health");
-
-    /** The origin form of RFC 9112 section 3.2.1. */
-    private static final Text TARGET =
-            new Text(
-                    "/([\\w.~!$&'()*+,;=:@/?-]|%[0-9A-Fa-f]{2}){0,500}",
-                    "a path with an optional query, such as /health?full=1; percent-encode spaces, and other characters that a URL cannot have",
-                    Text.URL_BYTES);
-
-    private static final Text WORD =
-            new Text("[A-Za-z0-9_][A-Za-z0-9_.@-]{0,63}", "a name without spaces");
-    private static final Text VARIABLE =
-            new Text("[A-Za-z_][A-Za-z0-9_]*", "letters, digits and '_'");
-    private static final Text MAIL = new Text("[A-Za-z0-9_.+-]+@[A-Za-z0-9.-]+", "a mail address");
-    private static final Text LINE = new Text(".*\\S.*", "one line of text", Text.LINE_BYTES);
-    private static final Text DATABASE_NAME =
-            new Text("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'");
-    private static final Count PORT = new Count(1, 65_535);
-    private static final Many MACHINES = new Many(MACHINE);
-    private static final Named ADDRESSES = new Named(MACHINE, ADDRESS);
-
     private static final Section TLS =
             new Section(
                     optional(
@@ -85,7 +57,6 @@ final class Grammar {
                             PATH,
                             "A PEM file on each balancer, by which it verifies that directory."));
 
-    private static final Text SIZE = new Text("[1-9][0-9]{0,5}[MG]", "a size, such as 512M or 2G");
     private static final Text PROXIES =
             new Text(
                     "([0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(/[1-9][0-9]{0,2})?",
@@ -165,340 +136,6 @@ final class Grammar {
                             "balancer",
                             new Flag(),
                             "With false, the only application runs on one machine at a time, with the address. Default: true."));
-
-    private static final Section TOMCAT =
-            new Section(
-                    required(
-                            "war", LOCAL_PATH, "The web archive, which is copied to the machines."),
-                    optional(
-                            "home",
-                            LOCAL_PATH,
-                            "Tomcat's directory on the machines. A relative path is copied to them. Default: /opt/tomcat."),
-                    optional(
-                            "instances",
-                            new Count(1, 16),
-                            "The instances on each machine, on consecutive ports. Default: 1."),
-                    optional(
-                            "alive",
-                            TARGET,
-                            "The page whose failure restarts Tomcat. Default: the application's first page."),
-                    optional(
-                            "java-home",
-                            PATH,
-                            "The Java installation. Default: the one that runs Aplomb."),
-                    optional("java-options", LINE, "Options of the Java virtual machine."));
-
-    private static final Many USED_VARIABLES =
-            new Many(
-                    new Text(
-                            "[A-Za-z_][A-Za-z0-9_]*\\*?|\\*",
-                            "the name of a variable, which can end with '*'"));
-
-    private static final Many RELEASE_PATHS =
-            new Many(
-                    new Text(
-                            "(?!(.*/)?\\.\\.?(/|$))[A-Za-z0-9_.+@][A-Za-z0-9_.+@-]*(/[A-Za-z0-9_.+@-]+)*",
-                            "a path in the application's files, such as package.json"));
-
-    private static final Section DEPENDENCIES =
-            new Section(
-                    required("run", LINE, "A shell command that installs them, such as npm ci."),
-                    required(
-                            "inputs",
-                            RELEASE_PATHS,
-                            "The files and directories that it reads. It is repeated when they change."),
-                    required(
-                            "keep",
-                            RELEASE_PATHS,
-                            "The directories that it writes, such as node_modules."),
-                    optional(
-                            "variables",
-                            USED_VARIABLES,
-                            "The variables that it gets, other than those that it names. Default: none."));
-
-    private static final Section BUILD =
-            new Section(
-                    required("run", LINE, "A shell command."),
-                    optional(
-                            "variables",
-                            USED_VARIABLES,
-                            "The variables of 'environment' that it gets, other than those that it names. Default: none, or all if 'build' is only the command."));
-
-    private static final Section WORKER =
-            new Section(
-                    required("command", LINE, "A program that stays in the foreground."),
-                    optional(
-                            "single",
-                            new Flag(),
-                            "Runs one in the cluster, instead of one on each machine. Default: false."),
-                    optional("count", new Count(1, 16), "The number on each machine. Default: 1."),
-                    optional(
-                            "health",
-                            LINE,
-                            "A shell command that exits with 0 while the worker is healthy."),
-                    optional(
-                            "stop-timeout",
-                            new Count(10, 90),
-                            "The seconds between SIGTERM and SIGKILL. Default: 45."));
-
-    private static final Section JOB =
-            new Section(
-                    required(
-                            "schedule",
-                            LINE,
-                            "The five time fields of a crontab, such as \"30 3 * * *\"."),
-                    required("command", LINE, "A shell command."),
-                    optional(
-                            "time-zone",
-                            LINE,
-                            "The zone of the schedule, such as Europe/Paris. Default: UTC."),
-                    optional(
-                            "timeout",
-                            new Count(1, 604_800),
-                            "The seconds after which a run is ended. Default: 3600."));
-
-    private static final Named STATIC =
-            new Named(
-                    new Text(
-                            "(/[A-Za-z0-9_.~-]+)+",
-                            "a path without a final slash, such as /static"),
-                    new Text(
-                            "(\\$\\{FILES\\}|/?[A-Za-z0-9_.+@-]+)(/[A-Za-z0-9_.+@-]+)*",
-                            "a directory, such as public or ${FILES}/media"));
-
-    private static final Section LIMITS =
-            new Section(
-                    optional("memory", SIZE, "The memory, in MiB or GiB."),
-                    optional(
-                            "cpu",
-                            new Text("[1-9][0-9]{0,4}%", "a percentage, such as 50% or 200%"),
-                            "The processor time; 100% is one processor."));
-
-    private static final Text IMAGE =
-            new Text(
-                    "[a-z0-9][a-z0-9.:-]*/[A-Za-z0-9_.:/-]+@sha256:[0-9a-f]{64}|[^@]+\\.tar(\\.gz)?",
-                    "REGISTRY/NAME@sha256:DIGEST, as 'podman images --digests' shows them, or an archive that ends with .tar or .tar.gz");
-
-    private static final Text HOST_PATTERN =
-            new Text(
-                    "(\\*\\.)?" + HOST.pattern(),
-                    "a domain name, such as www.example.org or \"*.example.org\"",
-                    HOST_BYTES);
-    private static final Text PATH_PATTERN =
-            new Text(
-                    "/[\\w.~@/-]*|(/[\\w.~@/-]*)?\\*[\\w.~@/-]*",
-                    "a path with at most one '*', such as /config or \"*.yml\"");
-    private static final Text DURATION =
-            new Text(
-                    "[1-9][0-9]{0,7}s?|[1-9][0-9]{0,3}[mhd]", "a time, such as 90s, 10m, 2h or 7d");
-    private static final Text CLIENTS =
-            new Text(
-                    "([0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(/[0-9]{1,3})?",
-                    "an address or a network, such as 198.51.100.0/24");
-    private static final Named REDIRECTS =
-            new Named(
-                    new Text(
-                            HOST.pattern() + "|" + PAGE.pattern(),
-                            "a domain name, or a path of ASCII letters, digits and the characters _ . ~ / -"),
-                    new Text(
-                            HOST.pattern()
-                                    + "|(/|[A-Za-z][A-Za-z0-9+.-]*:)[\\w.~:@/?#\\[\\]!$&'()*+,;=%-]*",
-                            "a domain name, a path or a URL; percent-encode spaces, and other characters that a URL cannot have",
-                            Text.URL_BYTES));
-
-    private static final Named HEADERS =
-            new Named(
-                    PATH_PATTERN,
-                    new Named(
-                            new Text(
-                                    "[A-Za-z][A-Za-z0-9-]*",
-                                    "a field name, such as X-Frame-Options"),
-                            new Text(
-                                    "([!-~]([ -~]*[!-~])?)?",
-                                    "one line of ASCII text, or \"\" to remove the field",
-                                    Text.LINE_BYTES)));
-
-    private static final Section HEALTH =
-            new Section(
-                    optional(
-                            "path",
-                            TARGET,
-                            "The page, which can have a query. Default: the application's first page."),
-                    optional("port", PORT, "The port of that page. Default: the application's."),
-                    optional(
-                            "interval",
-                            DURATION,
-                            "The time between two checks of a healthy instance, up to 30s. Default: 1s."));
-
-    private static final Section APPLICATION =
-            new Section(
-                    required("on", MACHINES, "The machines that run it."),
-                    optional("tomcat", TOMCAT, "Runs a web archive in Apache Tomcat."),
-                    optional(
-                            "command",
-                            LINE,
-                            "Runs a program that stays in the foreground and listens on $PORT."),
-                    optional(
-                            "php",
-                            new Text(
-                                    "/?[A-Za-z0-9_.+@-]+(/[A-Za-z0-9_.+@-]+)*",
-                                    "a directory, such as public"),
-                            "Runs the PHP scripts of this document root with php-fpm."),
-                    optional(
-                            "image",
-                            IMAGE,
-                            "Runs an OCI image with Podman, from a registry or a local archive."),
-                    optional(
-                            "limits",
-                            LIMITS,
-                            "The resources that each instance, worker and command may use."),
-                    optional(
-                            "dependencies",
-                            DEPENDENCIES,
-                            "A step before the build, which is repeated only if its inputs change."),
-                    optional(
-                            "build",
-                            new Shape.Abbreviated(BUILD),
-                            "A shell command that prepares a new copy of the files, on each machine."),
-                    optional(
-                            "release",
-                            LINE,
-                            "A shell command that runs on one machine before a rollout, such as a migration."),
-                    optional(
-                            "mask",
-                            LINE,
-                            "A shell command that removes personal data from a copy for a staging platform."),
-                    optional(
-                            "workers",
-                            new Named(NAME, new Shape.Abbreviated(WORKER)),
-                            "Processes that serve no HTTP, by name."),
-                    optional(
-                            "jobs",
-                            new Named(NAME, JOB),
-                            "Commands that run on a schedule, by name."),
-                    optional(
-                            "static",
-                            STATIC,
-                            "Directories that are served without the application, by path."),
-                    optional(
-                            "static-port",
-                            PORT,
-                            "The port of their server. Default: 1000 above the application's."),
-                    optional(
-                            "extensions",
-                            new Many(WORD),
-                            "PostgreSQL extensions for its database."),
-                    optional(
-                            "packages",
-                            new Many(
-                                    new Text(
-                                            "[a-z0-9][a-z0-9+.-]{0,98}[a-z0-9+]",
-                                            "the name of a Debian package, such as php-gd")),
-                            "Further Debian packages that its machines need."),
-                    optional("service", WORD, "Runs a systemd unit or an init script."),
-                    optional(
-                            "agent",
-                            new Text(
-                                    "ocf:[A-Za-z0-9_-]+:[A-Za-z0-9_.-]+",
-                                    "an agent, such as ocf:heartbeat:apache"),
-                            "Runs an OCF resource agent."),
-                    optional(
-                            "parameters",
-                            new Named(VARIABLE, new Scalar()),
-                            "The parameters of the agent."),
-                    optional(
-                            "files",
-                            LOCAL_PATH,
-                            "A file or directory of the command, the PHP scripts or the agent, which is copied to the machines."),
-                    optional(
-                            "environment",
-                            new Named(VARIABLE, new Scalar()),
-                            "Its environment variables. Not for a service or an agent."),
-                    optional(
-                            "user",
-                            WORD,
-                            "An existing account that runs it and reads its files. Default: its own, app-NAME; root for a service or an agent."),
-                    optional(
-                            "database",
-                            new Many(DATABASE_NAME),
-                            "Its databases, whose owner has the name of the first. Default: the platform's for a single application, and otherwise its own name."),
-                    optional(
-                            "port",
-                            PORT,
-                            "The port on which it listens. Default: 8080, or one that derives from its name if another application has that."),
-                    optional(
-                            "host",
-                            new Many(HOST_PATTERN),
-                            "It receives only the requests for these names."),
-                    optional(
-                            "redirects",
-                            REDIRECTS,
-                            "Permanent redirects: of a name to a name, or of a path to a path or a URL."),
-                    optional(
-                            "timeout",
-                            DURATION,
-                            "The time for which a request waits while the instance sends nothing, up to 1d. Default: 60s."),
-                    optional(
-                            "max-body",
-                            new Text("[1-9][0-9]{0,3}[MG]", "a size, such as 512M or 2G"),
-                            "The largest body of a request, below 4G. Default: no limit, but 256M for PHP."),
-                    optional("deny", new Many(PATH_PATTERN), "The paths that no client gets."),
-                    optional(
-                            "restrict",
-                            new Named(PATH_PATTERN, new Many(CLIENTS)),
-                            "The only client addresses that get a path, by path."),
-                    optional(
-                            "unbuffered",
-                            new Many(PATH_PATTERN),
-                            "The paths whose bodies the entry passes on as they arrive. A slow client then occupies an instance."),
-                    optional(
-                            "headers",
-                            HEADERS,
-                            "The header fields of responses, by path and name."),
-                    optional(
-                            "compress",
-                            new Flag(),
-                            "Whether the balancers compress text. Default: true."),
-                    optional(
-                            "static-max-age",
-                            DURATION,
-                            "The time for which browsers may keep the files of static. Default: the browser decides."),
-                    optional(
-                            "path",
-                            PREFIX,
-                            "It receives only the requests below this path. Default: /."),
-                    optional(
-                            "health",
-                            new Shape.Abbreviated(HEALTH),
-                            "The page that the balancers check. Default: the application's first page."),
-                    optional(
-                            "session-cookie",
-                            WORD,
-                            "The cookie that keeps a client on one instance. Default: JSESSIONID for Tomcat."),
-                    optional(
-                            "compare-errors",
-                            new Flag(),
-                            "Undoes a rollout whose first instance fails more requests than the others. Default: true."),
-                    optional(
-                            "eject",
-                            new Flag(),
-                            "Takes an instance out of service if it fails requests that another answers. Default: true."),
-                    optional(
-                            "single",
-                            new Flag(),
-                            "Runs one instance in the cluster, which moves if its machine fails. Default: false."),
-                    optional(
-                            "spare",
-                            MACHINES,
-                            "Those of its machines that get requests only while all others are down."),
-                    optional(
-                            "start-timeout",
-                            new Count(1, 3600),
-                            "The seconds in which a new instance must become healthy. Default: 120."),
-                    optional(
-                            "stop-timeout",
-                            new Count(10, 90),
-                            "The seconds between SIGTERM and SIGKILL. Default: 45."));
 
     private static final Section DATABASE =
             new Section(
@@ -646,7 +283,6 @@ final class Grammar {
                             new Named(NAME, new Scalar()),
                             "Options of aplomb site set, for both sites."));
 
-    /** The whole file. */
     private static final Section ALLOWED =
             new Section(
                     optional(
@@ -673,6 +309,7 @@ final class Grammar {
 
     static final Text BASE = new Text("[\\w][\\w.-]*", "the name of a file, such as platform.yaml");
 
+    /** The whole file. */
     static final Section FILE =
             new Section(
                     optional(
@@ -693,7 +330,7 @@ final class Grammar {
                     required("entry", ENTRY, "The address that clients use."),
                     required(
                             "applications",
-                            new Named(NAME, APPLICATION),
+                            new Named(NAME, ApplicationGrammar.APPLICATION),
                             "The applications, by name."),
                     optional("database", DATABASE, "A replicated database."),
                     optional(
@@ -717,13 +354,5 @@ final class Grammar {
                         .filter(Option::isChangeable)
                         .map(each -> optional(each.label(), new Scalar(), each.description()))
                         .toList());
-    }
-
-    private static Shape.Key required(String name, Shape shape, String description) {
-        return new Shape.Key(name, true, shape, description);
-    }
-
-    private static Shape.Key optional(String name, Shape shape, String description) {
-        return new Shape.Key(name, false, shape, description);
     }
 }

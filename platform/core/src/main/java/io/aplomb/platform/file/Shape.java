@@ -65,5 +65,13 @@ sealed interface Shape {
     }
 
     /** A key of a section. */
-    record Key(String name, boolean required, Shape shape, String description) {}
+    record Key(String name, boolean required, Shape shape, String description) {
+        static Key required(String name, Shape shape, String description) {
+            return new Key(name, true, shape, description);
+        }
+
+        static Key optional(String name, Shape shape, String description) {
+            return new Key(name, false, shape, description);
+        }
+    }
 }
