@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -20,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Minimal SMTP server (RFC 5321) for tests. Serves one connection at a time. */
 public final class FakeSmtpServer implements Closeable {
@@ -33,6 +36,8 @@ public final class FakeSmtpServer implements Closeable {
     private final AtomicInteger busy = new AtomicInteger();
     private final Semaphore rejected = new Semaphore(0);
     private volatile String extension = "";
+    private volatile @Nullable SSLContext tls;
+    private volatile String password = "";
 
     public FakeSmtpServer() throws IOException {
         Thread.ofVirtual().start(this::run);
@@ -50,6 +55,12 @@ public final class FakeSmtpServer implements Closeable {
     /** Advertises an extension in the EHLO reply. */
     public void offer(String offered) {
         extension = offered;
+    }
+
+    /** Offers STARTTLS, and after it a login, which must have this password. */
+    public void demandLogin(SSLContext context, String expected) {
+        tls = context;
+        password = expected;
     }
 
     /** Rejects the next connections with 421. */
@@ -89,27 +100,44 @@ public final class FakeSmtpServer implements Closeable {
             rejected.release();
             return;
         }
+        reply(client, "220 ready");
+        converse(client, tls);
+    }
+
+    /** Answers commands. With a context, the only one that leads further is STARTTLS. */
+    private void converse(Socket client, @Nullable SSLContext upgrade) throws IOException {
+        String offered = upgrade != null ? "STARTTLS" : tls != null ? "AUTH PLAIN" : extension;
         List<String> lines = new ArrayList<>();
         BufferedReader in =
                 new BufferedReader(
                         new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
-        reply(client, "220 ready");
         boolean delivered = false;
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             lines.add(line);
             String verb = line.split(" ", 2)[0].toUpperCase(Locale.ROOT);
-            if (refused.contains(line)) {
+            if (upgrade != null && verb.equals("STARTTLS")) {
+                reply(client, "220 go on");
+                try (Socket secure = upgrade.getSocketFactory().createSocket(client, null, true)) {
+                    converse(secure, null);
+                }
+                return;
+            } else if (upgrade != null && !verb.equals("EHLO")) {
+                reply(client, "530 STARTTLS first");
+            } else if (refused.contains(line)) {
                 reply(client, "550 nobody of that name");
             } else if (verb.equals("DATA")) {
                 reply(client, "354 go on");
                 read(in, lines);
                 delivered = true;
                 reply(client, "250 taken");
-            } else if (verb.equals("EHLO") && !extension.isEmpty()) {
+            } else if (verb.equals("EHLO") && !offered.isEmpty()) {
                 reply(client, "250-well");
-                reply(client, "250 " + extension);
+                reply(client, "250 " + offered);
             } else if (verb.equals("AUTH")) {
-                reply(client, "235 welcome");
+                byte[] login =
+                        Base64.getDecoder().decode(line.substring(line.lastIndexOf(' ') + 1));
+                boolean right = new String(login, StandardCharsets.UTF_8).endsWith('\0' + password);
+                reply(client, right ? "235 welcome" : "535 wrong password");
             } else if (verb.equals("QUIT")) {
                 reply(client, "221 bye");
                 break;

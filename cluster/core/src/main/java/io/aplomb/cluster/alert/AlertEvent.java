@@ -131,37 +131,12 @@ public sealed interface AlertEvent {
      */
     record ResourceNotice(String resource, String node, String kind, String text)
             implements AlertEvent {
-        /** The kinds that need a person at once. */
-        private static final Set<String> ALARMS =
-                Set.of(
-                        "site-both-wrote",
-                        "split-brain",
-                        "brick-full",
-                        "maintenance-failed",
-                        "entry-down",
-                        "database-down",
-                        "files-down",
-                        "application-down",
-                        "entry-impaired",
-                        "instance-removed");
-
-        /** The kinds that end one of those. */
-        private static final Set<String> RECOVERIES =
-                Set.of(
-                        "brick-has-space",
-                        "entry-up",
-                        "database-up",
-                        "files-up",
-                        "application-up",
-                        "entry-restored",
-                        "instance-returned");
-
         boolean isAlarm() {
-            return ALARMS.contains(kind);
+            return NoticeKinds.isAlarm(kind);
         }
 
         boolean isRecovery() {
-            return RECOVERIES.contains(kind);
+            return NoticeKinds.isRecovery(kind);
         }
     }
 

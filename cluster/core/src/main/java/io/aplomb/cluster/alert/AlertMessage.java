@@ -3,6 +3,7 @@ package io.aplomb.cluster.alert;
 import io.aplomb.api.notify.Notification.Status;
 import io.aplomb.cluster.alert.AlertEvent.IncidentTransition;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One notification to a recipient, covering one or more records. Immutable.
@@ -25,6 +26,25 @@ public record AlertMessage(Status status, long incident, List<AlertRecord> recor
         Status other = records.isRecovery() ? Status.RECOVERED : Status.NOTICE;
         return new AlertMessage(
                 records.isAlarm() ? Status.ALARM : other, records.incident(), List.of(records));
+    }
+
+    /**
+     * Returns a text that identifies the problem that this message begins, continues or ends. It is
+     * empty if nobody needs to act.
+     */
+    public String problem() {
+        if (incident > 0) {
+            return "incident-" + incident;
+        }
+        for (AlertRecord each : records) {
+            if (each.event() instanceof AlertEvent.ResourceNotice notice) {
+                Optional<String> kind = NoticeKinds.problem(notice.kind());
+                if (kind.isPresent()) {
+                    return notice.resource() + '/' + kind.get();
+                }
+            }
+        }
+        return "";
     }
 
     /** Returns the main record: the last incident transition, or else the first record. */

@@ -39,6 +39,7 @@ record AlertSender(String cluster, String clusterId, String node, ZoneId zone) {
                 new Notification.Origin(cluster, clusterId, node, zone),
                 message.status(),
                 message.incident(),
+                message.problem(),
                 subject(recipient, message),
                 text(recipient, message),
                 message.records().stream().map(AlertSender::entry).toList(),

@@ -7,13 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.model.Element;
 import io.aplomb.testkit.FakeSmtpServer;
+import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.SlowTest;
 import jakarta.mail.internet.MimeUtility;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,32 +106,38 @@ class MailAlertsTest {
     }
 
     @Test
-    void user_logsIn_withThePasswordFromAFile() throws Exception {
-        Path file = Files.writeString(directory.resolve("password"), "secret\n");
-        try (FakeSmtpServer server = new FakeSmtpServer()) {
-            server.offer("AUTH PLAIN");
-            try (AlertClusterFixture cluster =
-                    new AlertClusterFixture(
-                            mail(
-                                    server,
-                                    "user",
-                                    "me",
-                                    "password-file",
-                                    file.toString(),
-                                    "tls",
-                                    "no"))) {
-                cluster.up("n3");
-                String login =
-                        Base64.getEncoder()
-                                .encodeToString(
-                                        "me\0me\0secret".getBytes(StandardCharsets.US_ASCII));
-                assertThat(server.next()).contains("AUTH PLAIN " + login);
-            }
+    void login_followsStartTls_andOnlyWithATrustedCertificate() throws Exception {
+        String file =
+                Files.writeString(directory.resolve("password"), "value-of-smtp\n").toString();
+        try (NamedTlsServer keys = new NamedTlsServer(directory, "ip:127.0.0.1", "");
+                FakeSmtpServer server = new FakeSmtpServer()) {
+            server.demandLogin(keys.context(), "value-of-smtp");
+            String ca = keys.certificate().toString();
+            assertThat(test(mail(server, "user", "me", "password", "{secret:smtp}", "ca-file", ca)))
+                    .isEqualTo("sent");
+            assertThat(server.next()).anyMatch(line -> line.startsWith("AUTH PLAIN "));
+            assertThat(test(mail(server, "user", "me", "password-file", file, "ca-file", ca)))
+                    .isEqualTo("sent");
+            assertThat(test(mail(server, "user", "me", "password", "{secret:old}", "ca-file", ca)))
+                    .isEqualTo("535 wrong password");
+            assertThat(test(mail(server, "user", "me", "password", "{secret:smtp}")))
+                    .contains("certification path");
+            assertThat(test(mail(server, "user", "me", "password-file", file, "tls", "no")))
+                    .contains("a login needs TLS");
+        }
+    }
+
+    private static String test(Element alert) throws InterruptedException {
+        try (AlertClusterFixture cluster = new AlertClusterFixture(alert)) {
+            return TestAlert.send(cluster.state(), "n1", name -> "value-of-" + name)
+                    .getFirst()
+                    .failure()
+                    .orElse("sent");
         }
     }
 
     @Test
-    void login_requiresTls_unlessConfiguredOtherwise() throws Exception {
+    void login_isNotSent_toAServerWithoutTls() throws Exception {
         Path file = Files.writeString(directory.resolve("password"), "secret\n");
         try (FakeSmtpServer server = new FakeSmtpServer()) {
             server.offer("AUTH PLAIN");

@@ -41,6 +41,7 @@ public final class AlertTransports {
                         "tls",
                         "ca-file",
                         "user",
+                        "password",
                         "password-file"));
         OPTIONS.put(WEBHOOK, Set.of("secret-file", "token-file", "ca-file"));
         OPTIONS.put(

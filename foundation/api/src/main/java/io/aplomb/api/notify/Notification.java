@@ -12,6 +12,8 @@ import java.util.Map;
  * transport that carries it. Immutable.
  *
  * @param incident the ID of the incident it is about, or 0 for standalone events
+ * @param problem the same text in all messages about one problem, from its beginning to its end;
+ *     empty if the message needs nobody to act
  * @param subject a one-line summary in the recipient's language
  * @param text the full text in the recipient's language
  * @param entries the reported events in chronological order; never empty
@@ -21,6 +23,7 @@ public record Notification(
         Origin origin,
         Status status,
         long incident,
+        String problem,
         String subject,
         String text,
         List<Entry> entries,
@@ -76,6 +79,11 @@ public record Notification(
         if (entries.isEmpty()) {
             throw new IllegalArgumentException("a notification needs at least one entry");
         }
+    }
+
+    /** Returns the subject, after the name of the system. */
+    public String title() {
+        return "[%s] %s".formatted(origin.system(), subject);
     }
 
     /** Returns an ID that is the same for every delivery attempt, from any node. */

@@ -2,16 +2,16 @@ package io.aplomb.host.notify;
 
 import io.aplomb.api.notify.Notification;
 import io.aplomb.host.process.LocalHost;
-import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Authenticator;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.PasswordAuthentication;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
-import jakarta.mail.Transport;
+import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,9 @@ public final class MailSender {
     private static final int SMTP_PORT = 25;
     private static final int SUBMISSION_PORT = 587;
     private static final int SMTPS_PORT = 465;
+
+    /** The lowest code of a permanent negative reply (RFC 5321 section 4.2.1). */
+    private static final int FIRST_REFUSAL = 500;
 
     /** RFC 5322 section 3.3. */
     private static final DateTimeFormatter DATE =
@@ -54,14 +58,10 @@ public final class MailSender {
     public static void send(
             Destination destination, List<String> recipients, String node, MailMessage message)
             throws UndeliveredException {
-        try {
-            transmit(destination, recipients, node, message);
-        } catch (MessagingException failure) {
-            throw new UndeliveredException(reason(failure), false);
-        }
+        transmit(destination, recipients, node, message, false);
     }
 
-    /** Sends a notification. A rejected login is a permanent failure. */
+    /** Sends a notification. A reply from 500 is a permanent failure. */
     static void send(Destination destination, Notification notification)
             throws UndeliveredException {
         List<String> recipients =
@@ -72,12 +72,7 @@ public final class MailSender {
         if (recipients.isEmpty()) {
             throw new UndeliveredException("an alert by mail needs a recipient", true);
         }
-        try {
-            transmit(destination, recipients, notification.origin().node(), format(notification));
-        } catch (MessagingException failure) {
-            throw new UndeliveredException(
-                    reason(failure), failure instanceof AuthenticationFailedException);
-        }
+        transmit(destination, recipients, notification.origin().node(), format(notification), true);
     }
 
     private static MailMessage format(Notification notification) {
@@ -90,17 +85,54 @@ public final class MailSender {
             // (RFC 5322, 3.6.4).
             headers.put("References", "<incident-" + incident + "@aplomb.invalid>");
         }
-        String subject =
-                "[%s] %s".formatted(notification.origin().system(), notification.subject());
-        return new MailMessage(subject, notification.text(), headers);
+        return new MailMessage(notification.title(), notification.text(), headers);
     }
 
     private static void transmit(
-            Destination destination, List<String> recipients, String node, MailMessage content)
-            throws UndeliveredException, MessagingException {
+            Destination destination,
+            List<String> recipients,
+            String node,
+            MailMessage content,
+            boolean refusalIsFinal)
+            throws UndeliveredException {
         Session session = session(destination);
+        String from = destination.option("from").orElse("aplomb@" + node);
+        SMTPTransport transport = new SMTPTransport(session, null);
+        try {
+            MimeMessage message = compose(session, from, recipients, content);
+            transport.connect();
+            transport.sendMessage(message, message.getAllRecipients());
+        } catch (MessagingException failure) {
+            if (!(failure instanceof SendFailedException partial)
+                    || partial.getValidSentAddresses() == null
+                    || partial.getValidSentAddresses().length == 0) {
+                boolean refused =
+                        failure instanceof AddressException
+                                || transport.getLastReturnCode() >= FIRST_REFUSAL;
+                throw new UndeliveredException(reason(failure), refused && refusalIsFinal);
+            }
+            LOG.warn(
+                    "e-mail via {}: some recipients were rejected: {}",
+                    session.getProperty("mail.smtp.host"),
+                    failure.getMessage());
+        } finally {
+            close(transport);
+        }
+    }
+
+    private static void close(SMTPTransport transport) {
+        try {
+            transport.close();
+        } catch (MessagingException failure) {
+            LOG.debug("the mail server has not confirmed the end of the session", failure);
+        }
+    }
+
+    private static MimeMessage compose(
+            Session session, String from, List<String> recipients, MailMessage content)
+            throws MessagingException {
         MimeMessage message = new MimeMessage(session);
-        message.setFrom(new InternetAddress(destination.option("from").orElse("aplomb@" + node)));
+        message.setFrom(new InternetAddress(from));
         for (String recipient : recipients) {
             message.addRecipient(Message.RecipientType.TO, new InternetAddress(recipient));
         }
@@ -112,18 +144,8 @@ public final class MailSender {
             message.setHeader(header.getKey(), header.getValue());
         }
         message.setText(content.text(), charset);
-        try {
-            Transport.send(message);
-        } catch (SendFailedException partial) {
-            if (partial.getValidSentAddresses() == null
-                    || partial.getValidSentAddresses().length == 0) {
-                throw partial;
-            }
-            LOG.warn(
-                    "e-mail via {}: some recipients were rejected: {}",
-                    session.getProperty("mail.smtp.host"),
-                    partial.getMessage());
-        }
+        message.saveChanges();
+        return message;
     }
 
     /** Returns the message of the root cause of a delivery failure. */
@@ -132,14 +154,21 @@ public final class MailSender {
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return String.valueOf(cause.getMessage()).strip();
+        String text = String.valueOf(cause.getMessage()).strip();
+        return cause instanceof UnknownHostException
+                ? "the name %s is unknown".formatted(text)
+                : text;
     }
 
     private static Session session(Destination destination) throws UndeliveredException {
         Optional<String> user = destination.option("user");
+        String tls = destination.option("tls").orElse(user.isPresent() ? "starttls" : "no");
+        if (user.isPresent() && tls.equals("no")) {
+            throw new UndeliveredException("a login needs TLS; remove tls=no", true);
+        }
         Properties properties = new Properties();
         int defaultPort =
-                switch (destination.option("tls").orElse(user.isPresent() ? "starttls" : "no")) {
+                switch (tls) {
                     case "no" -> SMTP_PORT;
                     case "starttls" -> {
                         // Mandatory upgrade after a clear-text greeting (RFC 3207).
@@ -159,7 +188,11 @@ public final class MailSender {
                 HostPort.parse(
                         destination.option("server").orElse("localhost"),
                         destination.number("port", defaultPort));
-        String password = destination.secret("password-file").orElse("");
+        String password =
+                destination
+                        .secret("password-file")
+                        .or(() -> destination.option("password"))
+                        .orElse("");
         String timeout = Long.toString(Math.max(1, destination.timeoutMs()));
         properties.put("mail.transport.protocol", "smtp");
         properties.put("mail.smtp.host", server.host());
@@ -171,9 +204,13 @@ public final class MailSender {
         properties.put("mail.smtp.writetimeout", timeout);
         // One rejected recipient must not prevent delivery to the others.
         properties.put("mail.smtp.sendpartial", "true");
-        Optional<SSLContext> trust = TrustFile.of(destination);
-        if (trust.isPresent()) {
-            properties.put("mail.smtp.ssl.socketFactory", trust.get().getSocketFactory());
+        if (!tls.equals("no")) {
+            Optional<SSLContext> own = TrustFile.of(destination);
+            SSLContext trust = own.isPresent() ? own.get() : TrustFile.ofMachine();
+            properties.put("mail.smtp.ssl.socketFactory", trust.getSocketFactory());
+            properties.put("mail.smtp.ssl.checkserveridentity", "true");
+            // A failed handshake would otherwise be repeated with the JVM's default factory.
+            properties.put("mail.smtp.socketFactory.fallback", "false");
         }
         if (user.isEmpty()) {
             return Session.getInstance(properties);

@@ -3,23 +3,32 @@ package io.aplomb.host.notify;
 import io.aplomb.host.file.NamedFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Loads the CA certificates against which a receiver's certificate is verified from a file,
- * replacing the JVM's default trust store.
- */
+/** Loads the CA certificates against which a receiver's certificate is verified. */
 final class TrustFile {
     private static final String OPTION = "ca-file";
+
+    /** The files in which Debian's and Red Hat's families collect the trusted authorities. */
+    private static final List<Path> SYSTEM_BUNDLES =
+            List.of(
+                    Path.of("/etc/ssl/certs/ca-certificates.crt"),
+                    Path.of("/etc/pki/tls/certs/ca-bundle.crt"));
 
     private TrustFile() {}
 
@@ -35,8 +44,8 @@ final class TrustFile {
         if (file.isEmpty()) {
             return Optional.empty();
         }
-        try (InputStream in = new ByteArrayInputStream(NamedFiles.read(Path.of(file.get())))) {
-            return Optional.of(context(in));
+        try {
+            return Optional.of(context(read(Path.of(file.get()))));
         } catch (IOException unreadable) {
             throw new UndeliveredException(
                     OPTION + ": cannot read " + unreadable.getMessage(), true);
@@ -46,22 +55,56 @@ final class TrustFile {
         }
     }
 
-    private static SSLContext context(InputStream certificates)
+    /**
+     * Returns a context that trusts the JVM's authorities and the operating system's, among which
+     * an administrator installs a private one.
+     */
+    static SSLContext ofMachine() throws UndeliveredException {
+        try {
+            List<Certificate> all = new ArrayList<>();
+            for (TrustManager manager : managers(null)) {
+                if (manager instanceof X509TrustManager it) {
+                    all.addAll(List.of(it.getAcceptedIssuers()));
+                }
+            }
+            for (Path bundle : SYSTEM_BUNDLES) {
+                if (Files.isReadable(bundle) && Files.size(bundle) > 0) {
+                    all.addAll(read(bundle));
+                }
+            }
+            return context(all);
+        } catch (IOException | GeneralSecurityException unusable) {
+            throw new UndeliveredException(
+                    "cannot read this machine's authorities: " + unusable.getMessage(), false);
+        }
+    }
+
+    private static Collection<? extends Certificate> read(Path file)
+            throws IOException, CertificateException {
+        return CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(NamedFiles.read(file)));
+    }
+
+    private static SSLContext context(Collection<? extends Certificate> certificates)
             throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        for (Certificate each :
-                CertificateFactory.getInstance("X.509").generateCertificates(certificates)) {
+        for (Certificate each : certificates) {
             store.setCertificateEntry("ca" + store.size(), each);
         }
         if (store.size() == 0) {
             throw new CertificateException("the file contains no certificate");
         }
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, managers(store), null);
+        return context;
+    }
+
+    private static TrustManager[] managers(@Nullable KeyStore store)
+            throws GeneralSecurityException {
         TrustManagerFactory trust =
                 TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+        return trust.getTrustManagers();
     }
 }

@@ -2,18 +2,18 @@ package io.aplomb.host.notify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import io.aplomb.api.notify.AlertTransports;
 import io.aplomb.api.notify.Notification;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import javax.crypto.Mac;
@@ -21,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Posts notifications to a URL as JSON objects. Thread-safe. */
+/** Posts notifications to a URL in the {@link WebhookFormat} of its receiver. Thread-safe. */
 final class WebhookSender implements AutoCloseable {
     private static final String HMAC = "HmacSHA256";
     private static final int REQUEST_TIMEOUT = 408;
@@ -55,22 +55,28 @@ final class WebhookSender implements AutoCloseable {
             throw new UndeliveredException("the process is shutting down", false);
         }
         if (client == null) {
-            client = builder().build();
+            client = builder().sslContext(TrustFile.ofMachine()).build();
         }
         return client;
     }
 
     private static void send(Destination destination, Notification notification, HttpClient client)
             throws UndeliveredException, InterruptedException {
-        byte[] body = body(notification).getBytes(UTF_8);
+
         HttpResponse<Void> response;
         try {
             response =
                     client.send(
-                            request(destination, notification, body),
+                            request(destination, notification),
                             HttpResponse.BodyHandlers.discarding());
         } catch (IllegalArgumentException unusable) {
             throw new UndeliveredException(String.valueOf(unusable.getMessage()), true);
+        } catch (ConnectException failure) {
+            throw new UndeliveredException(
+                    failure.getCause() instanceof UnresolvedAddressException
+                            ? "the server's name is unknown"
+                            : "cannot connect to the server",
+                    false);
         } catch (IOException failure) {
             String reason = failure.getMessage();
             throw new UndeliveredException(
@@ -84,15 +90,21 @@ final class WebhookSender implements AutoCloseable {
         }
     }
 
-    private static HttpRequest request(
-            Destination destination, Notification notification, byte[] body)
+    private static HttpRequest request(Destination destination, Notification notification)
             throws UndeliveredException {
+        URI url = URI.create(destination.address());
+        WebhookFormat.Post post = WebhookFormat.of(url).post(url, notification);
+        byte[] body = post.body().getBytes(UTF_8);
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(destination.address()))
+                HttpRequest.newBuilder(post.url())
                         .timeout(Duration.ofMillis(destination.timeoutMs()))
-                        .header("Content-Type", "application/json")
                         .header("User-Agent", "Aplomb")
                         .header("X-Aplomb-Delivery", notification.deliveryId());
+        post.headers().forEach(request::header);
+        if (url.getUserInfo() != null && "https".equalsIgnoreCase(url.getScheme())) {
+            byte[] login = url.getUserInfo().getBytes(UTF_8);
+            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+        }
         destination
                 .options()
                 .forEach(
@@ -122,27 +134,6 @@ final class WebhookSender implements AutoCloseable {
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException(impossible);
         }
-    }
-
-    private static String body(Notification notification) {
-        JsonObject body = new JsonObject();
-        body.addProperty("cluster", notification.origin().system());
-        body.addProperty("cluster_id", notification.origin().systemId());
-        body.addProperty("status", notification.status().label());
-        body.addProperty("incident", notification.incident());
-        body.addProperty("subject", notification.subject());
-        body.addProperty("text", notification.text());
-        body.addProperty("told_by", notification.origin().node());
-        JsonArray events = new JsonArray();
-        for (Notification.Entry entry : notification.entries()) {
-            JsonObject event = new JsonObject();
-            event.addProperty("number", entry.number());
-            event.addProperty("at", Instant.ofEpochMilli(entry.atMs()).toString());
-            entry.fields().forEach(event::addProperty);
-            events.add(event);
-        }
-        body.add("events", events);
-        return body.toString();
     }
 
     @Override

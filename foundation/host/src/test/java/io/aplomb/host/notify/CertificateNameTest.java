@@ -55,6 +55,7 @@ class CertificateNameTest {
                         new Notification.Origin("c", "id", "n1", ZoneOffset.UTC),
                         Notification.Status.values()[0],
                         1,
+                        "",
                         "subject",
                         "text",
                         List.of(entry),

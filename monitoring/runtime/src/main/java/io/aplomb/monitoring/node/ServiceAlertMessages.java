@@ -105,6 +105,7 @@ final class ServiceAlertMessages {
                 new Notification.Origin(node, node, node, zone),
                 status,
                 incident,
+                incident > 0 ? name + "-" + incident : "",
                 formatter.subject(status, line),
                 formatter.dateLine(alert.atMs())
                         + formatter.eventLine(alert.atMs(), line)

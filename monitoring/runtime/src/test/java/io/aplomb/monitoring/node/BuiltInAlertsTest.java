@@ -40,7 +40,7 @@ class BuiltInAlertsTest {
                 """
                 {"cluster":"mon1","cluster_id":"mon1","status":"alarm","incident":1800000000000,\
                 "subject":"ALARM: %1$s",\
-                "text":"%2$s  %1$s\\n\\nIncident 1800000000000. Cluster mon1, reported by mon1.\\n",\
+                "text":"[mon1] ALARM: %1$s\\n\\n%2$s  %1$s\\n\\nIncident 1800000000000. Cluster mon1, reported by mon1.\\n",\
                 "told_by":"mon1","events":[{"number":1800000002500,"at":"2027-01-15T08:00:02.500Z",\
                 "kind":"resource","node":"mon1","rsc":"web:http","task":"monitor","interval":"0",\
                 "desc":"error","status":"0","rc":"1","target_rc":"0","exec_time":"0"}]}\

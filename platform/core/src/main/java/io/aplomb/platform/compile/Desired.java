@@ -272,6 +272,7 @@ public record Desired(
     public Set<String> sharedSecrets() {
         Set<String> names = new TreeSet<>(secrets);
         names.addAll(SecretReferences.in(platform.alerts().webhooks().toString()));
+        platform.alerts().relay().password().map(SecretReferences::in).ifPresent(names::addAll);
         platform.alerts().heartbeat().ifPresent(url -> names.addAll(SecretReferences.in(url)));
         platform.backups().flatMap(Backups::credentials).ifPresent(names::add);
         platform.link().map(link -> link.options().get("dns-secret")).ifPresent(names::add);

@@ -432,9 +432,10 @@ record Resources(Platform platform, LocalFiles files) {
 
     List<Script> alerts() {
         Alerts alerts = platform.alerts();
-        String server = alerts.mailServer().map(name -> " options server=" + name).orElse("");
+        List<String> options = alerts.relay().options();
+        String relay = options.isEmpty() ? "" : " options " + String.join(" ", options);
         return Stream.of(
-                        alert(Definition.PREFIX + "mail", "mail", server, alerts.mail()),
+                        alert(Definition.PREFIX + "mail", "mail", relay, alerts.mail()),
                         alert(Definition.PREFIX + "webhook", "webhook", "", alerts.webhooks()),
                         alert(
                                 Alerts.HEARTBEAT_ID,

@@ -254,7 +254,21 @@ final class Grammar {
                             "mail-server",
                             new Text("[A-Za-z0-9.-]+(:[0-9]+)?", "HOST or HOST:PORT"),
                             "The SMTP server. Default: localhost."),
-                    optional("webhook", new Many(URL), "URLs that receive each alert as JSON."),
+                    optional(
+                            "mail-user",
+                            new Text("[^\\s{}]+", "a login without spaces"),
+                            "The login at the SMTP server."),
+                    optional(
+                            "mail-password",
+                            new Text(
+                                    "\\{secret:[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}\\}",
+                                    "a secret, such as \"{secret:mail-password}\""),
+                            "The secret with the password of that login."),
+                    optional("mail-from", MAIL, "The sender's address. Default: the login."),
+                    optional(
+                            "webhook",
+                            new Many(URL),
+                            "URLs that receive each alert: Slack, Discord, Teams, ntfy, PagerDuty, or any receiver of JSON."),
                     optional(
                             "heartbeat",
                             URL,

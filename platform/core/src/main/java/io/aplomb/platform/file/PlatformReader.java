@@ -4,7 +4,6 @@ import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.yaml.YamlReader;
-import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
@@ -17,8 +16,6 @@ import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.model.SiteLink;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -193,7 +190,7 @@ public final class PlatformReader {
                                 .orElse(List.of()),
                         root.get("files").map(data::files),
                         root.get("backups").map(data::backups),
-                        root.get("alerts").map(this::alerts).orElse(Alerts.NONE),
+                        root.get("alerts").map(new AlertsReader(yaml)::read).orElse(Alerts.NONE),
                         network,
                         link);
         checkPorts(platform, machines);
@@ -307,28 +304,6 @@ public final class PlatformReader {
                     path.at(),
                     "there is no file '%s'".formatted(path.text()),
                     "a relative path begins at the directory of this file");
-        }
-    }
-
-    private Alerts alerts(Value value) {
-        value.items("webhook").forEach(this::checkUrl);
-        value.get("heartbeat").ifPresent(this::checkUrl);
-        return new Alerts(
-                value.texts("mail"),
-                value.text("mail-server"),
-                value.texts("webhook"),
-                value.text("heartbeat"));
-    }
-
-    /** Reports a URL that would fail only when an alert is sent. A secret can be any part of it. */
-    private void checkUrl(Value url) {
-        try {
-            URI _ = new URI(SecretReferences.replace(url.text(), _ -> "0"));
-        } catch (URISyntaxException invalid) {
-            yaml.slip(
-                    url.at(),
-                    "this is not a URL: " + invalid.getReason(),
-                    "percent-encode the characters that a URL cannot have");
         }
     }
 
