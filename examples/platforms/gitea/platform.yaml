@@ -8,6 +8,8 @@ applications:
     on: [node1, node2]
     spare: node2   # Gitea keeps its locks and caches in memory, so one instance gets all requests.
     image: gitea.tar
+    shared: /data
+    scratch: /var/lib/gitea
     release: gitea migrate
     health: /api/healthz
     limits: {memory: 1G, cpu: 200%}

@@ -8,6 +8,7 @@ applications:
     on: [node1, node2]
     files: site
     build: sh build.sh
+    shared: public/images
     release: sh release.sh
     php: public
     health: {path: /wiki/Main_Page, interval: 5s}

@@ -8,6 +8,8 @@ applications:
     on: [node1, node2]
     files: redmine
     build: sh build.sh
+    shared: [instances/default/files, instances/default/tmp/imports]
+    scratch: [instances/default, tmp, log, Gemfile.lock]
     release: bundle exec rake db:migrate redmine:load_default_data REDMINE_LANG=en
     command: bundle exec puma -p $PORT
     health: /login

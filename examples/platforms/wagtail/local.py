@@ -9,7 +9,6 @@ SECRET_KEY = os.environ["SECRET_KEY"]
 ALLOWED_HOSTS = ["192.0.2.100", "localhost"]  # the balancers' checks use localhost
 # Sessions survive a failover. The health checks replace a connection that has been closed nevertheless.
 DATABASES = {"default": dj_database_url.config(conn_max_age=600, conn_health_checks=True)}
-MEDIA_ROOT = os.environ["FILES"]
 INSTALLED_APPS += ["django.contrib.postgres", "django_tasks", "django_tasks.backends.database"]
 # The worker runs the tasks that name the backend "queue". With django-tasks 0.11, Wagtail cannot have it as its default.
 TASKS = {

@@ -10,7 +10,8 @@ applications:
     build: python manage.py collectstatic --noinput
     release: python manage.py migrate --noinput
     command: /opt/wagtail/bin/gunicorn cms.wsgi --threads 4
-    static: {/static: static, /media/images: "${FILES}/images"}
+    shared: media
+    static: {/static: static, /media/images: media/images}
     extensions: unaccent
     workers:
       tasks: python manage.py db_worker --backend queue

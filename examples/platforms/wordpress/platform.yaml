@@ -7,7 +7,8 @@ applications:
   blog:
     on: [node1, node2]
     files: site
-    build: cp -RLn /usr/share/wordpress/. public && ln -sT "$FILES" public/wp-content/uploads
+    build: cp -RLn /usr/share/wordpress/. public
+    shared: public/wp-content/uploads
     php: public
     health: /wp-login.php
     jobs:

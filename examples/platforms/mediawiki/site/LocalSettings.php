@@ -13,7 +13,7 @@ $wgSecretKey = getenv('WIKI_KEY');
 $wgObjectCaches['redis'] = ['class' => 'RedisBagOStuff', 'servers' => [getenv('REDIS_HOST') . ':' . getenv('REDIS_PORT')], 'password' => getenv('REDIS_PASSWORD')];
 $wgMainCacheType = $wgSessionCacheType = 'redis';
 $wgEnableUploads = true;
-$wgUploadDirectory = getenv('FILES');
+$wgUploadDirectory = __DIR__ . '/public/images';
 $wgUploadPath = '/images';
 $wgJobRunRate = 0;
 wfLoadSkin('Vector');

@@ -3,4 +3,3 @@
 set -e
 mkdir -p public
 for each in index.php api.php load.php rest.php thumb.php resources skins extensions; do ln -s "/usr/share/mediawiki/$each" public/; done
-ln -sT "$FILES" public/images

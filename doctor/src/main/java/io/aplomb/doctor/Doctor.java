@@ -10,11 +10,13 @@ import io.aplomb.doctor.check.HeartbeatChecks;
 import io.aplomb.doctor.check.MirrorChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.RefusedWrites;
 import io.aplomb.doctor.check.SiteChecks;
 import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.MachineFacts;
 import io.aplomb.doctor.facts.NodeSummary;
+import io.aplomb.doctor.gather.ApplicationOutput;
 import io.aplomb.doctor.gather.FactGatherer;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -110,6 +112,11 @@ public final class Doctor {
         }
         found.addAll(BackupChecks.of(data.backups()));
         found.addAll(MirrorChecks.of(data.mirrors()));
+        for (ApplicationOutput output : data.cib().map(ApplicationOutput::read).orElse(List.of())) {
+            new RefusedWrites(output.parameters())
+                    .problem(output.application(), output.lines())
+                    .ifPresent(found::add);
+        }
         data.site().ifPresent(site -> found.addAll(SiteChecks.of(site)));
         found.sort(Comparator.comparing(DetectedProblem::severity));
         return new Report(facts.card(), findings(facts.card().machine(), found));

@@ -27,6 +27,7 @@ import io.aplomb.doctor.check.MirrorChecks;
 import io.aplomb.doctor.check.NetworkChecks;
 import io.aplomb.doctor.check.PlatformChecks;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.RefusedWrites;
 import io.aplomb.doctor.check.SiteChecks;
 import io.aplomb.doctor.check.VolumeChecks;
 import io.aplomb.doctor.check.WeightChecks;
@@ -549,6 +550,11 @@ final class ProblemCases {
                         SiteStatus.Standby.UNKNOWN));
     }
 
+    private static List<DetectedProblem> output(String line) {
+        return new RefusedWrites(Map.of("directory", "/srv/web"))
+                .problem("web", List.of(line)).stream().toList();
+    }
+
     private static List<DetectedProblem> mirror(String... problems) {
         return MirrorChecks.of(
                 List.of(
@@ -583,6 +589,7 @@ final class ProblemCases {
                 volume());
         add(Problem.SITE_AT_RISK, site("cerist does not answer"), site());
         add(Problem.BACKUP_AT_RISK, backup("there is no verified backup"), backup());
+        add(Problem.WRITE_REFUSED, output("open tmp/a: permission denied"), output("listening"));
         add(Problem.MIRROR_BEHIND, mirror("b:/srv is offline"), mirror());
         List<DetectedProblem> serving = database(DatabasePhase.SERVING, true, "");
         add(Problem.DATABASE_NO_PRIMARY, database(DatabasePhase.ELECTING, true, ""), serving);

@@ -74,6 +74,7 @@ public enum Problem {
     VOLUME_FAILING(Severity.ERROR),
     VOLUME_AT_RISK(Severity.WARNING),
     MIRROR_BEHIND(Severity.WARNING),
+    WRITE_REFUSED(Severity.WARNING),
     SITE_AT_RISK(Severity.WARNING),
     BACKUP_AT_RISK(Severity.WARNING),
     DATABASE_NO_PRIMARY(Severity.ERROR),

@@ -8,6 +8,7 @@ import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.Valkey;
+import io.aplomb.platform.model.WritablePaths;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -145,6 +146,7 @@ record AgentCall(
             own.put(ContainerText.VARIABLES, String.join(" ", names));
             release = Optional.of(unpacked(image));
         }
+        own.putAll(OwnDirectories.variables(application.deployment().writable()));
         Map<String, String> parameters = launch(own, program.files());
         parameters.put("command", line);
         release.ifPresent(each -> parameters.put("directory", each.directory()));
@@ -230,7 +232,7 @@ record AgentCall(
             return List.of(build(unpacked(image), supporting("build", unpacking(image))));
         }
         Deployment deployment = application.deployment();
-        if (deployment.build().isEmpty() && deployment.dependencies().isEmpty()) {
+        if (!deployment.isBuilt()) {
             return List.of();
         }
         Builds builds = builds(command().files().orElseThrow());
@@ -240,10 +242,34 @@ record AgentCall(
                     build(
                             builds.dependencies().orElseThrow(),
                             builds.script(dependencies),
-                            builds.variables(dependencies)));
+                            builds.variables(dependencies),
+                            List.of(WritablePaths.ALL)));
         }
-        all.add(build(builds.release(), builds.buildScript(), builds.buildVariables()));
+        all.add(
+                build(
+                        builds.release(),
+                        builds.buildScript(),
+                        builds.buildVariables(),
+                        deployment.writable().scratch()));
         return all;
+    }
+
+    /** Returns the directories in which it writes, if it has files or an image. */
+    Optional<OwnDirectories> directories() {
+        Optional<Artifact> release =
+                switch (application.program()) {
+                    case Program.Image image -> Optional.of(unpacked(image));
+                    case Program.WithCommands program -> program.files().map(this::releaseCopy);
+                    default -> Optional.empty();
+                };
+        return release.map(
+                copy ->
+                        new OwnDirectories(
+                                application.name(),
+                                application.account().name(),
+                                copy.directory(),
+                                platform.files().map(all -> all.directory(application)).orElse(""),
+                                application.deployment().writable()));
     }
 
     /** All instances share the results, whatever their ports are. */
@@ -264,8 +290,11 @@ record AgentCall(
     }
 
     private Artifact unpacked(Program.Image image) {
-        return LocalFiles.result(
-                application, image.source(), application.account().name(), unpacking(image));
+        String input =
+                application.account().name()
+                        + assignments(
+                                OwnDirectories.variables(application.deployment().writable()));
+        return LocalFiles.result(application, image.source(), input, unpacking(image));
     }
 
     private String unpacking(Program.Image image) {
@@ -274,7 +303,8 @@ record AgentCall(
                 : ContainerText.pull(image.source());
     }
 
-    private Build build(Artifact result, String script, Map<String, String> variables) {
+    private Build build(
+            Artifact result, String script, Map<String, String> variables, List<String> scratch) {
         Map<String, String> places =
                 new TreeMap<>(
                         Map.of("RELEASE", result.directory(), "PORT", Integer.toString(port)));
@@ -286,6 +316,7 @@ record AgentCall(
         Map<String, String> parameters = supporting("build", script);
         parameters.put("environment", assignments(environment));
         parameters.put("directory", result.directory());
+        parameters.put(Build.SCRATCH, OwnDirectories.words(scratch));
         return build(result, parameters);
     }
 

@@ -1,25 +1,42 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.base.ShellTokenizer;
+import io.aplomb.platform.model.WritablePaths;
 import java.util.List;
 
 /**
  * The build of an application's files. It runs in a second copy, which belongs to the application's
- * account and is already at its final path, because tools such as venv record that. Immutable.
+ * account until the build ends. It is already at its final path, because tools such as venv record
+ * that. Immutable.
  *
  * @param result that copy
  */
 public record Build(List<String> machines, Artifact result, Task task) {
-    /** The name of the file beside the copy that marks it as complete. */
+    /**
+     * The name of the file beside the copy that marks it as complete. It is empty unless the copy
+     * has been made read-only.
+     */
     public static final String MARKER = ".built";
 
     /**
      * The end of the name of the directory in which an application's dependencies are installed.
      */
-    static final String DEPENDENCIES = ".dependencies";
+    public static final String DEPENDENCIES = ".dependencies";
 
     /** Returns whether it installs the dependencies, of which the other build takes a copy. */
     public boolean isOfDependencies() {
         return result.name().endsWith(DEPENDENCIES);
+    }
+
+    /** The parameter of the task that lists the paths which stay writable, separated by spaces. */
+    static final String SCRATCH = "scratch";
+
+    /**
+     * Returns the paths of the result that stay writable; all of an image or of the dependencies,
+     * in which no application runs.
+     */
+    public List<String> scratch() {
+        return ShellTokenizer.of(task.parameters().getOrDefault(SCRATCH, WritablePaths.ALL));
     }
 
     /** Returns the {@linkplain Requirement#anyOf sign} of a machine that has the result. */

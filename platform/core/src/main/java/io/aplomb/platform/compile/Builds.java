@@ -25,8 +25,7 @@ record Builds(
         Map<String, String> own) {
     /** Returns the copy in which the application runs. */
     Artifact release() {
-        Deployment deployment = application.deployment();
-        if (deployment.build().isEmpty() && deployment.dependencies().isEmpty()) {
+        if (!application.deployment().isBuilt()) {
             return source();
         }
         return LocalFiles.result(
@@ -106,6 +105,9 @@ record Builds(
                 .build()
                 .ifPresent(
                         build -> commands.add("/bin/sh -c " + ShellQuoting.quoted(build.line())));
+        commands.add(
+                OwnDirectories.linking(
+                        common.getOrDefault("FILES", ""), application.deployment().writable()));
         commands.add("/bin/sync -f .");
         return String.join(" && ", commands);
     }

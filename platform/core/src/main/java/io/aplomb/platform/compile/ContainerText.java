@@ -1,12 +1,7 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.cluster.pcs.ShellQuoting;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -22,7 +17,7 @@ final class ContainerText {
     static final String VARIABLES = "CONTAINER_VARIABLES";
 
     private static final String RUN = "exec ./container run";
-    private static final String SCRIPT = script();
+    private static final String SCRIPT = ShellScripts.text("container");
 
     private ContainerText() {}
 
@@ -59,14 +54,5 @@ final class ContainerText {
     /** Returns whether a command is one of these. */
     static boolean isContainer(String command) {
         return command.startsWith(RUN + " ");
-    }
-
-    private static String script() {
-        try (InputStream in =
-                Objects.requireNonNull(ContainerText.class.getResourceAsStream("container"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

@@ -36,6 +36,7 @@ public record Desired(
         List<Instance> instances,
         List<Background> background,
         List<Build> builds,
+        List<OwnDirectories> directories,
         List<PlatformOperation.RunRelease> releases,
         List<Task> masks,
         List<Definition> alerts,
@@ -84,6 +85,7 @@ public record Desired(
                 instances.stream().map(Script::compile).map(Instance::of).toList(),
                 background.stream().map(Script::compile).map(Background::new).toList(),
                 calls.stream().flatMap(each -> each.builds().stream()).toList(),
+                calls.stream().flatMap(call -> call.directories().stream()).toList(),
                 calls.stream().flatMap(each -> each.release().stream()).toList(),
                 calls.stream().flatMap(each -> each.mask().stream()).toList(),
                 resources.alerts().stream().map(Script::compile).toList(),
@@ -132,6 +134,7 @@ public record Desired(
                         .filter(resource -> resource.application().equals(name))
                         .toList(),
                 builds.stream().filter(build -> build.task().application().equals(name)).toList(),
+                directories.stream().filter(own -> own.application().equals(name)).toList(),
                 releases.stream()
                         .filter(release -> release.task().application().equals(name))
                         .toList(),
@@ -368,7 +371,8 @@ public record Desired(
     /** Returns whether the nodes need the sign {@link Requirement#DAEMON}. */
     public boolean needsCurrentDaemon() {
         return requirements.stream().anyMatch(Requirement::isOfAnApplication)
-                || Stream.of(address, instances, background, builds, releases, alerts)
+                || !builds.isEmpty()
+                || Stream.of(address, instances, background, releases, alerts)
                         .map(Object::toString)
                         .anyMatch(SecretReferences::hasEncoded);
     }

@@ -32,6 +32,10 @@ public final class LogFiles {
     }
 
     static String of(Application application, String source) {
-        return "%s/%s.%s.log".formatted(OUTPUT, application.name(), source);
+        return of(application.name(), source);
+    }
+
+    static String of(String application, String source) {
+        return "%s/%s.%s.log".formatted(OUTPUT, application, source);
     }
 }

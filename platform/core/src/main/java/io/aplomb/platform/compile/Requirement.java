@@ -42,10 +42,10 @@ public record Requirement(
                     + " | grep -E '^(installed|triggers)' | grep -qF -e \" ${sign#*:},\" -e \" ${sign#*:} (\"";
 
     /**
-     * The sign of a daemon that knows {@code {secret:NAME:url}} and {@link #PACKAGE}. An earlier
-     * one looks for a program of this name, and finds none.
+     * The sign of a daemon that knows {@code {secret:NAME:url}} and {@link #PACKAGE}, and makes
+     * builds read-only. An earlier one looks for a program of this name, and finds none.
      */
-    public static final String DAEMON = "aplomb:url-secrets-and-packages";
+    public static final String DAEMON = "aplomb:after-1.0.0-rc3";
 
     private static final String PROGRAM = "the program ";
 

@@ -63,6 +63,12 @@ final class ApplicationGrammar {
                             "(?!(.*/)?\\.\\.?(/|$))[A-Za-z0-9_.+@][A-Za-z0-9_.+@-]*(/[A-Za-z0-9_.+@-]+)*",
                             "a path in the application's files, such as package.json"));
 
+    private static final Many WRITABLE_PATHS =
+            new Many(
+                    new Text(
+                            "[./]|(\\.?/)?(?!(.*/)?\\.\\.?(/|$))[A-Za-z0-9_.+@][A-Za-z0-9_.+@-]*(/[A-Za-z0-9_.+@-]+)*/?",
+                            "a directory without spaces or wildcards, such as public/uploads"));
+
     private static final Section DEPENDENCIES =
             new Section(
                     required("run", LINE, "A shell command that installs them, such as npm ci."),
@@ -220,6 +226,14 @@ final class ApplicationGrammar {
                             "build",
                             new Shape.Abbreviated(BUILD),
                             "A shell command that prepares a new copy of the files, on each machine."),
+                    optional(
+                            "shared",
+                            WRITABLE_PATHS,
+                            "The directories of its files or its image that are kept in the shared files, such as those for uploads."),
+                    optional(
+                            "scratch",
+                            WRITABLE_PATHS,
+                            "The directories in which it writes what may be lost. All others are read-only."),
                     optional(
                             "release",
                             LINE,

@@ -129,7 +129,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         allowOnlyWith(kind, "parameters", "agent");
         allowOnlyWith(kind, "build", "command", "php");
         allowOnlyWith(kind, "dependencies", "command", "php");
-        List.of("release", "mask", "workers", "jobs", "static")
+        List.of("release", "mask", "workers", "jobs", "static", "shared", "scratch")
                 .forEach(key -> allowOnlyWith(kind, key, "command", "php", "image"));
         allowOnlyWith(kind, "static-port", "command", "image");
         allowOnlyWith(kind, "files", "command", "php", "agent");

@@ -8,7 +8,11 @@ import io.aplomb.platform.model.Backups;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.SharedFiles;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The reader of a site's database, shared files and backups. Not thread-safe. */
 record DataReader(YamlReader yaml, SiteMachines machines) {
@@ -78,7 +82,38 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
         }
     }
 
-    SharedFiles files(Value value) {
+    /**
+     * Reads the section {@code files}, which an application's {@code shared} implies. Even one
+     * machine gets a volume, so that it can later be extended to others.
+     */
+    Optional<SharedFiles> sharedFiles(Value root) {
+        if (root.has("files")) {
+            return root.get("files").map(this::files);
+        }
+        return root.children("applications").values().stream()
+                .flatMap(application -> application.get("shared").stream())
+                .findFirst()
+                .map(shared -> files(implied(shared.at())));
+    }
+
+    private Value implied(Node at) {
+        Function<String, Value> scalar = text -> new Value(at, text, List.of(), Map.of(), Set.of());
+        List<Value> on =
+                machines.addresses().keySet().stream()
+                        .filter(name -> !machines.witness().equals(Optional.of(name)))
+                        .limit(3)
+                        .map(scalar)
+                        .toList();
+        Map<String, Value> keys =
+                Map.of(
+                        "on", new Value(at, "", on, Map.of(), Set.of()),
+                        "disk", scalar.apply("/srv/bricks"),
+                        "root-disk", scalar.apply("true"),
+                        "mount", scalar.apply("/srv/shared"));
+        return new Value(at, "", List.of(), keys, keys.keySet());
+    }
+
+    private SharedFiles files(Value value) {
         return new SharedFiles(
                 fileServers(value, "on"),
                 value.text("mount").orElse(""),

@@ -54,7 +54,8 @@ record DeploymentReader(YamlReader yaml, Value application) {
                 application
                         .get("limits")
                         .map(it -> new Deployment.Limits(it.text("memory"), it.text("cpu")))
-                        .orElse(Deployment.Limits.NONE));
+                        .orElse(Deployment.Limits.NONE),
+                new WritableReader(yaml, application).read());
     }
 
     /** Checks that the platform has what these keys need. */

@@ -188,7 +188,7 @@ public final class PlatformReader {
                         database,
                         valkey().map(reader -> reader.read(machines, applications))
                                 .orElse(List.of()),
-                        root.get("files").map(data::files),
+                        data.sharedFiles(root),
                         root.get("backups").map(data::backups),
                         root.get("alerts").map(new AlertsReader(yaml)::read).orElse(Alerts.NONE),
                         network,
@@ -374,10 +374,12 @@ public final class PlatformReader {
                     "only one of the sites has a database",
                     "write 'database' for both, or for neither");
         }
-        if (site.has("files") && !root.has("files")) {
+        if (site.has("files") && main.files().isEmpty()) {
             yaml.error(site.at("files"), "the main site has no shared files", "remove 'files'");
         }
-        if (root.has("files") && !site.has("files") && site.items("applications").size() > 1) {
+        if (main.files().isPresent()
+                && !site.has("files")
+                && site.items("applications").size() > 1) {
             yaml.error(
                     site.at("applications"),
                     "several machines need a volume to share the files",

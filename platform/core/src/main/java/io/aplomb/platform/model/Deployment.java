@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
  * @param mask the shell command that removes personal data from a copy for a staging platform
  * @param extensions the PostgreSQL extensions of its database
  * @param packages the further Debian packages of its machines
+ * @param writable the places in which it may write
  */
 public record Deployment(
         Optional<Dependencies> dependencies,
@@ -25,7 +26,13 @@ public record Deployment(
         Optional<StaticFiles> staticFiles,
         List<String> extensions,
         List<String> packages,
-        Limits limits) {
+        Limits limits,
+        WritablePaths writable) {
+    /** Returns whether each machine makes a second copy of the files, in which the release runs. */
+    public boolean isBuilt() {
+        return build.isPresent() || dependencies.isPresent() || !writable.isEmpty();
+    }
+
     /** Returns a copy without limits. */
     Deployment unlimited() {
         return new Deployment(
@@ -38,7 +45,8 @@ public record Deployment(
                 staticFiles,
                 extensions,
                 packages,
-                Limits.NONE);
+                Limits.NONE,
+                writable);
     }
 
     /**
@@ -68,7 +76,8 @@ public record Deployment(
                 served,
                 extensions,
                 earlier.packages,
-                earlier.limits);
+                earlier.limits,
+                writable.returnedTo(earlier.writable));
     }
 
     /**

@@ -71,6 +71,7 @@ record AbsenceSteps(Draft draft) {
     private boolean needs(Step step, String machine) {
         return switch (step) {
             case Step.Upload it -> it.machine().equals(machine) && !hasOtherHolder(it.artifact());
+            case Step.RunTask it -> it.machine().equals(machine);
             case Step.Start it -> isUnchecked(it.instance(), machine);
             case Step.Replace it -> isUnchecked(it.instance(), machine);
             // A machine catches up with a file that it has, and that another one has checked.

@@ -26,6 +26,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
         draft.upload(Artifact::isForBackup);
         new InstanceSteps(draft).startAndReplace();
         deployment.others();
+        new DirectorySteps(draft).afterRollout();
         share(draft);
 
         if (desired.platform().backups().isPresent() && !new BackupSteps(draft).areElsewhere()) {
@@ -51,6 +52,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
         draft.changes.removeIf(Step.CompareErrors.class::isInstance);
         deployment.others();
         deployment.consumers();
+        new DirectorySteps(draft).afterRollout();
         share(draft);
         return end(draft);
     }
@@ -60,6 +62,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
         draft.scope = Optional.of(application);
         draft.upload(artifact -> !artifact.isForBackup());
         new DeploymentSteps(draft).build();
+        new DirectorySteps(draft).beforeRollout();
         return draft;
     }
 

@@ -123,7 +123,7 @@ record MachineSteps(Draft draft) {
         List<String> outdated = platform().nodes().stream().filter(this::isOutdated).toList();
         if (!outdated.isEmpty() && draft.desired.needsCurrentDaemon()) {
             draft.obstacles.add(
-                    "Aplomb on %s is too old for passwords in URLs and for 'packages'; upgrade it first, with its package or with: aplomb machine upgrade"
+                    "Aplomb on %s is too old for this file; upgrade it first, with its package or with: aplomb machine upgrade"
                             .formatted(String.join(", ", outdated)));
         }
     }

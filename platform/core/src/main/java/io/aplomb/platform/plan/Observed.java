@@ -43,8 +43,18 @@ public record Observed(
      * @param address its address in the cluster
      * @param signs those of {@link Desired#signs} that it has
      * @param files its configuration files, by name
+     * @param written what the applications have written into their earlier releases
      */
-    public record Machine(String address, Set<String> signs, Map<String, String> files) {}
+    public record Machine(
+            String address,
+            Set<String> signs,
+            Map<String, String> files,
+            List<WrittenFiles> written) {
+        /** Creates the state of a machine whose releases have no written files. */
+        public Machine(String address, Set<String> signs, Map<String, String> files) {
+            this(address, signs, files, List.of());
+        }
+    }
 
     /** Returns the state that a machine without a cluster sees. */
     public static Observed nothing(String self) {

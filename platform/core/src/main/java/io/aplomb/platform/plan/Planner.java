@@ -117,6 +117,7 @@ final class Planner {
         }
         files.routeToDatabase();
         deployment.build();
+        new DirectorySteps(draft).beforeRollout();
         deployment.release();
         if (isDataOnly()) {
             return;
@@ -154,6 +155,7 @@ final class Planner {
         }
         draft.forgetOthers();
         instances.retire();
+        new DirectorySteps(draft).afterRollout();
         files.formerRoutes();
         data.remove();
         new ValkeySteps(draft).remove();

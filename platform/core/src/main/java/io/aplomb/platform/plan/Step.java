@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.model.Account;
 import io.aplomb.storage.backup.DestinationSpec;
 import java.util.List;
@@ -254,6 +255,9 @@ public sealed interface Step {
             return "stop and remove " + instance.id();
         }
     }
+
+    /** Runs a command of Aplomb's own under an application's account. It can be repeated. */
+    record RunTask(String description, String machine, Task task) implements Step {}
 
     /** Builds an application's files on a machine. */
     record RunBuild(String machine, Build build) implements Step {

@@ -70,6 +70,7 @@ public sealed interface Undo {
                     Step.CreateAccount _,
                     Step.Upload _,
                     Step.RunBuild _,
+                    Step.RunTask _,
                     Step.Defer _,
                     Step.AwaitDatabase _,
                     Step.CheckFiles _,

@@ -280,7 +280,7 @@ public final class Applier {
         for (Task mask : desired.masks()) {
             out.accept("Masking the data of " + mask.application());
             new TaskRunner(cluster, line -> out.accept(INDENT + line))
-                    .release(
+                    .run(
                             desired.platform()
                                     .application(mask.application())
                                     .orElseThrow()

@@ -19,6 +19,19 @@ record ErrorCheck(Cluster cluster, Step.CompareErrors step) {
     private static final long IDLE_MS = 2_000;
 
     void run() throws IOException, InterruptedException {
+        Instance instance = step.instance();
+        try {
+            compare();
+        } catch (IOException failed) {
+            throw new IOException(
+                    failed.getMessage()
+                            + new LastOutput(cluster, instance.application(), instance.definition())
+                                    .on(instance.machine()),
+                    failed);
+        }
+    }
+
+    private void compare() throws IOException, InterruptedException {
         PlatformSnapshot start = cluster.snapshot();
         long startMs = cluster.nowMs();
         for (long limitMs = IDLE_MS; cluster.nowMs() - startMs < limitMs; ) {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.doctor.check.RefusedWrites;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.node.LogLine;
@@ -46,6 +47,8 @@ record LastOutput(Cluster cluster, String application, Definition definition) {
                 if (!lines.isEmpty()) {
                     text.append("\nthe end of its log on %s:".formatted(each.name()));
                     lines.forEach(line -> text.append("\n  ").append(line));
+                    text.append(
+                            new RefusedWrites(definition.parameters()).advice(application, lines));
                 }
             }
         }

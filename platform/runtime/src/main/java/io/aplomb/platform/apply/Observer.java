@@ -8,20 +8,27 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LocalFiles;
+import io.aplomb.platform.compile.OwnDirectories;
 import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.node.ApplicationClient;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.plan.WrittenFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,17 +68,12 @@ public record Observer(Cluster cluster) {
         }
         MachineClient.State state = cluster.local().state();
         Map<String, Map<String, String>> files = files();
-        Map<String, Observed.Machine> machines = new HashMap<>();
+        Map<String, Set<String>> signs = new HashMap<>();
         for (MachineStatus each : snapshot.machines()) {
             String name = each.name();
             try {
                 if (each.reachable()) {
-                    machines.put(
-                            name,
-                            new Observed.Machine(
-                                    state.addresses().getOrDefault(name, ""),
-                                    cluster.machine(name).present(desired.signs(name)),
-                                    files.getOrDefault(name, Map.of())));
+                    signs.put(name, cluster.machine(name).present(desired.signs(name)));
                 }
             } catch (IOException unreachable) {
                 LOG.warn("cannot examine {}: {}", name, unreachable.getMessage());
@@ -80,22 +83,28 @@ public record Observer(Cluster cluster) {
                 Health.database(snapshot).isEmpty()
                         && state.journal().find(PlatformOperation.CreateSet.KEY).isEmpty();
         Element cib = parse(state.cib());
+        Map<String, Observed.Machine> machines = new HashMap<>();
+        for (Map.Entry<String, Set<String>> each : signs.entrySet()) {
+            String name = each.getKey();
+            machines.put(
+                    name,
+                    new Observed.Machine(
+                            state.addresses().getOrDefault(name, ""),
+                            each.getValue(),
+                            files.getOrDefault(name, Map.of()),
+                            each.getValue().contains(Requirement.DAEMON)
+                                    ? written(name, desired, cib)
+                                    : List.of()));
+        }
         List<String> addressProblems =
                 addressProblems(desired.platform().entry(), cib, machines.keySet());
         for (String name : state.addresses().keySet()) {
             if (!machines.containsKey(name) && Backlog.isOffline(snapshot, name)) {
-                // It has what the last file needs, or has that in its backlog.
-                List<String> signs =
-                        cluster.local()
-                                .read(RunValue.REVISIONS)
-                                .last(name)
-                                .map(last -> last.signs(name))
-                                .orElse(List.of());
                 machines.put(
                         name,
                         new Observed.Machine(
                                 state.addresses().get(name),
-                                Set.copyOf(signs),
+                                assumedSigns(name, state.cib()),
                                 files.getOrDefault(name, Map.of())));
             }
         }
@@ -109,6 +118,43 @@ public record Observer(Cluster cluster) {
                 addressProblems,
                 cluster.local().network().policy(),
                 cluster.local().read(RunValue.ROLLBACK));
+    }
+
+    /**
+     * A machine that is offline has what the last file needs, or has that in its backlog. After an
+     * upgrade of Aplomb, the same file can need another build than the one that was made.
+     */
+    private Set<String> assumedSigns(String machine, String cib) throws IOException {
+        Set<String> installed = Artifact.digestsIn(cib);
+        return cluster.local().read(RunValue.REVISIONS).last(machine).stream()
+                .flatMap(last -> last.signs(machine).stream())
+                .filter(
+                        sign ->
+                                !sign.endsWith(Build.MARKER)
+                                        || installed.containsAll(Artifact.digestsIn(sign)))
+                .collect(Collectors.toSet());
+    }
+
+    private List<WrittenFiles> written(String machine, Desired desired, Element cib)
+            throws IOException {
+        List<ApplicationClient.WrittenQuery> queries = new ArrayList<>();
+        for (OwnDirectories directories : desired.directories()) {
+            List<String> running =
+                    Instance.of(cib, directories.application()).stream()
+                            .filter(instance -> instance.definition().machines().contains(machine))
+                            .map(
+                                    instance ->
+                                            instance.definition()
+                                                    .parameters()
+                                                    .getOrDefault("directory", ""))
+                            .toList();
+            if (!running.isEmpty()) {
+                queries.add(new ApplicationClient.WrittenQuery(directories, running));
+            }
+        }
+        return queries.isEmpty()
+                ? List.of()
+                : cluster.machine(machine).applications().written(queries);
     }
 
     /**

@@ -110,7 +110,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                 }
             }
             case PlatformOperation.RunRelease it ->
-                    new TaskRunner(cluster, progress).release(it.machine(), it.task());
+                    new TaskRunner(cluster, progress).run(it.machine(), it.task());
             case PlatformOperation.ConfigureSite it -> cluster.sites().configure(it.options());
         }
         return Outcome.of(true);

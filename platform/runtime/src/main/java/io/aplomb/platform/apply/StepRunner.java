@@ -52,6 +52,7 @@ record StepRunner(
             case Step.AwaitDatabase _,
                     Step.Upload _,
                     Step.RunBuild _,
+                    Step.RunTask _,
                     Step.CompareErrors _,
                     Step.Watch _,
                     Step.Define _,
@@ -103,6 +104,7 @@ record StepRunner(
             case Step.Import it -> cluster.backups().importDestination(it.spec(), it.targetMs());
             case Step.RunBuild it ->
                     new TaskRunner(cluster, progress).build(it.machine(), it.build());
+            case Step.RunTask it -> new TaskRunner(cluster, progress).run(it.machine(), it.task());
             case Step.CompareErrors it -> new ErrorCheck(cluster, it).run();
             case Step.Watch it -> new BackgroundCheck(cluster, it.resources()).run();
             case Step.Configure it -> configure(it);

@@ -1,6 +1,7 @@
 package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.doctor.check.RefusedWrites;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.node.ApplicationClient;
@@ -28,14 +29,16 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
         client.complete(build);
     }
 
-    /** Runs a release command, once that of an interrupted run has ended on whichever machine. */
-    void release(String machine, Task task) throws IOException, InterruptedException {
+    /** Runs a command, once that of an interrupted run has ended on whichever machine. */
+    void run(String machine, Task task) throws IOException, InterruptedException {
         for (MachineStatus each : cluster.snapshot().machines()) {
             ApplicationClient other = cluster.machine(each.name()).applications();
             // A machine that is online must answer, even if the snapshot lacks it.
             if ((each.reachable() || Health.isOnline(cluster.snapshot(), each.name()))
                     && other.status(task).running()) {
-                String problem = "an earlier release command is still running on " + each.name();
+                String problem =
+                        "an earlier %s command is still running on %s"
+                                .formatted(task.name(), each.name());
                 progress.accept(problem);
                 cluster.await(
                         LIMIT,
@@ -48,7 +51,24 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
         ApplicationClient client = cluster.machine(machine).applications();
         long startUs = lastLineUs(client, task);
         client.start(task);
-        follow(client, task, startUs);
+        try {
+            follow(client, task, startUs);
+        } catch (IOException failed) {
+            throw new IOException(failed.getMessage() + advice(client, task, startUs), failed);
+        }
+    }
+
+    private static String advice(ApplicationClient client, Task task, long startUs) {
+        try {
+            LogQuery query =
+                    new LogQuery(task.application(), task.name(), startUs, LogQuery.MAX_LINES);
+            return new RefusedWrites(task.parameters())
+                    .advice(
+                            task.application(),
+                            client.logs(query).stream().map(LogLine::printable).toList());
+        } catch (IOException _) {
+            return ""; // The failure of the command is the one to report.
+        }
     }
 
     private static long lastLineUs(ApplicationClient client, Task task) throws IOException {

@@ -4,9 +4,11 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.OwnDirectories;
 import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.WrittenFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,9 @@ import java.util.function.UnaryOperator;
 public record ApplicationClient(Transport transport, String machine) {
     static final Operation<Task, Empty> START = Operation.of("application.start", Task.class);
     static final Operation<Build, Empty> BUILD = Operation.of("application.build", Build.class);
-    static final Operation<String, Empty> BUILT = Operation.of("application.built", String.class);
+    static final Operation<Build, Empty> BUILT = Operation.of("application.seal", Build.class);
+    static final Operation<WrittenQuery[], WrittenFiles[]> WRITTEN =
+            new Operation<>("application.written", WrittenQuery[].class, WrittenFiles[].class);
     static final Operation<Task, TaskStatus> STATUS =
             new Operation<>("application.status", Task.class, TaskStatus.class);
     static final Operation<LogQuery, LogLine[]> LOGS =
@@ -44,6 +48,13 @@ public record ApplicationClient(Transport transport, String machine) {
      */
     public record TaskStatus(boolean running, Optional<String> failure) {}
 
+    /**
+     * The question what an application's earlier releases hold.
+     *
+     * @param running the directories of those that its instances use
+     */
+    public record WrittenQuery(OwnDirectories directories, List<String> running) {}
+
     record Texts(Map<String, String> byMachine) {}
 
     /** Starts a task, unless one of its name is running on the machine. */
@@ -56,9 +67,14 @@ public record ApplicationClient(Transport transport, String machine) {
         transport.run(machine, BUILD, build);
     }
 
-    /** Marks a build as complete. */
+    /** Makes the result of a build read-only, and marks it as complete. */
     public void complete(Build build) throws IOException {
-        transport.run(machine, BUILT, build.result().digest());
+        transport.run(machine, BUILT, build);
+    }
+
+    /** Returns the answers to some queries. */
+    public List<WrittenFiles> written(List<WrittenQuery> queries) throws IOException {
+        return List.of(transport.call(machine, WRITTEN, queries.toArray(WrittenQuery[]::new)));
     }
 
     /** Returns the status of the last task that had this one's name. */

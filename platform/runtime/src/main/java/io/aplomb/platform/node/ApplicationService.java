@@ -51,6 +51,9 @@ public final class ApplicationService implements DaemonService {
                         .onVoid(ApplicationClient.START, tasks::start)
                         .onVoid(ApplicationClient.BUILD, tasks::start)
                         .onVoid(ApplicationClient.BUILT, releases::endBuild)
+                        .on(
+                                ApplicationClient.WRITTEN,
+                                new WritableReleases(Path.of(Artifact.RELEASES))::examine)
                         .on(ApplicationClient.STATUS, tasks::status)
                         .on(
                                 ApplicationClient.FILES,

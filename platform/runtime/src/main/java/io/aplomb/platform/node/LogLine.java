@@ -31,6 +31,10 @@ public record LogLine(long timeUs, String source, String text) {
      * root's terminal.
      */
     public String printable() {
+        return printable(text);
+    }
+
+    static String printable(String text) {
         return CONTROL.matcher(COLOR.matcher(text).replaceAll("")).replaceAll(" ").stripTrailing();
     }
 }

@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -336,17 +338,32 @@ public final class Releases {
         account.createDirectory(release.resolve(result.name()), "rwxr-xr-x");
     }
 
-    /** Marks a build as complete. */
-    synchronized void endBuild(String digest) throws IOException {
+    /** Makes the result of a build read-only, and marks it as complete. */
+    synchronized void endBuild(Build build) throws IOException {
+        Path release = path(build.result().digest(), "");
+        Path top = release.resolve(build.result().name());
+        SystemAccount account = SystemAccount.named(build.result().reader());
+        Set<Path> kept =
+                build.scratch().stream()
+                        .map(path -> top.resolve(path).normalize())
+                        .collect(Collectors.toSet());
+        if (account.switched()) {
+            new Sealing(account, kept).run(top);
+        }
+        // Root can write anywhere, so its releases are searched for written files.
+        boolean sealed = account.switched() || kept.contains(top);
         AtomicFile.write(
-                path(digest, "").resolve(Build.MARKER), new byte[0], AtomicFile.Mode.PRIVATE);
+                release.resolve(Build.MARKER),
+                (sealed ? "sealed\n" : "").getBytes(StandardCharsets.US_ASCII),
+                AtomicFile.Mode.PRIVATE);
     }
 
     /**
      * Removes the other releases, the remains of interrupted copies, and copies that all can read.
-     * It returns once they have been renamed.
+     * It returns once they have been renamed. A release stays while it holds files that its
+     * application has written.
      */
-    synchronized void prune(Set<String> kept) throws IOException {
+    synchronized void prune(Set<String> kept) throws IOException, InterruptedException {
         if (!Files.isDirectory(root)) {
             return;
         }
@@ -363,7 +380,8 @@ public final class Releases {
             boolean wanted = complete.matches() && kept.contains(complete.group(1));
             if (DIGEST.matcher(name).lookingAt()
                     && !name.endsWith(REMOVED)
-                    && (!wanted || isPublic(each))) {
+                    && (!wanted || isPublic(each))
+                    && !WritableReleases.holdsWrittenFiles(each)) {
                 // Under its digest, a release is complete or absent.
                 Files.move(each, each.resolveSibling(UUID.randomUUID() + REMOVED));
             }

@@ -10,6 +10,7 @@ import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.node.SourceTree;
 import io.aplomb.platform.plan.Origin;
 import io.aplomb.platform.plan.Revision;
+import io.aplomb.platform.plan.WrittenFiles;
 import io.aplomb.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,6 +115,51 @@ class DeploymentTest {
         assertThat(cluster.configuration()).isEqualTo(before);
         assertThat(cluster.applications.history.of("web")).hasSize(1);
         assertThat(apply(FILE, 1)).isEmpty();
+    }
+
+    @Test
+    void refusedWrite_ofAFailingVersion_isNamedWithTheKeys() throws Exception {
+        apply(FILE, 1);
+        cluster.applications.print(
+                "server-8080", "Error: EACCES: permission denied, open 'uploads/a.png'");
+
+        for (String program : List.of("./broken", "./faulty")) {
+            assertThatThrownBy(() -> apply(FILE.replace("./server", program), 2))
+                    .hasMessageContainingAll(
+                            "web could not write uploads/a.png", "'shared'", "'scratch'");
+        }
+    }
+
+    @Test
+    void filesInAnEarlierRelease_stopApply_untilTheirDirectoryIsShared() throws Exception {
+        apply(FILE, 1);
+        List<String> releases = List.of("/srv/aplomb/releases/0123456789abcdef/web");
+        cluster.applications.written.put(
+                "n2",
+                List.of(
+                        new WrittenFiles(
+                                "web", releases, 0, 3, List.of("uploads/a.png"), Map.of())));
+        assertThatThrownBy(() -> apply(FILE, 2))
+                .hasMessageContainingAll(
+                        "n2: uploads/a.png", "n2: 2 more", "'shared'", "--confirm written:web");
+        assertThat(cluster.log).isEmpty();
+
+        cluster.applications.written.put(
+                "n2", List.of(new WrittenFiles("web", releases, 3, 0, List.of(), Map.of())));
+        String shared =
+                FILE.replace("    build:", "    shared: uploads\n    build:")
+                        + "files: {on: [n1, n2, n3], disk: /srv/bricks, mount: /srv/shared}\n";
+        assertThat(apply(shared, 2))
+                .containsSubsequence(
+                        "build web on n2",
+                        "keep the files that web has written into earlier releases on n2",
+                        "prepare the shared directories of web",
+                        "run the release command of web on n1",
+                        "drain, update and check web-n2-8080",
+                        "keep the last files that web has written into earlier releases on n2");
+
+        cluster.applications.written.clear();
+        assertThat(apply(shared, 2)).isEmpty();
     }
 
     @Test
@@ -418,11 +464,16 @@ class DeploymentTest {
 
     @Test
     void apply_refusesAnOutdatedDaemon_onlyIfItWouldMisreadThePlatform() throws Exception {
-        apply(FILE, 1);
+        String unbuilt = FILE.replace("    build: make\n", "");
+        apply(unbuilt, 1);
         cluster.outdated.add("n2");
-        assertThat(apply(FILE, 2)).isNotEmpty();
+        assertThat(apply(unbuilt, 2)).isNotEmpty();
 
-        for (String yaml : List.of(WITH_DATABASE, FILE + "    packages: [curl]\n")) {
+        for (String yaml :
+                List.of(
+                        FILE,
+                        WITH_DATABASE.replace("    build: make\n", ""),
+                        unbuilt + "    packages: [curl]\n")) {
             assertThatThrownBy(() -> apply(yaml, 2))
                     .hasMessageContainingAll("Aplomb on n2 is too old", "aplomb machine upgrade")
                     .hasMessageNotContaining("lacks");

@@ -6,6 +6,7 @@ import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.WrittenFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,9 @@ public final class FakeApplications {
 
     /** The releases of the operating system that are not the usual one, by machine. */
     public final Map<String, String> systems = new HashMap<>();
+
+    /** What the applications have written into their earlier releases, by machine. */
+    public final Map<String, List<WrittenFiles>> written = new HashMap<>();
 
     public History history = History.EMPTY;
     public final List<JobState> jobs = new ArrayList<>();
@@ -44,7 +48,12 @@ public final class FakeApplications {
                             start(machine, task);
                         })
                 .onVoid(ApplicationClient.BUILD, build -> start(machine, build.task()))
-                .onVoid(ApplicationClient.BUILT, machine::unpack)
+                .onVoid(ApplicationClient.BUILT, build -> machine.unpack(build.result().digest()))
+                .on(
+                        ApplicationClient.WRITTEN,
+                        _ ->
+                                written.getOrDefault(machine.name(), List.of())
+                                        .toArray(WrittenFiles[]::new))
                 .on(ApplicationClient.STATUS, task -> status(machine, task))
                 .on(ApplicationClient.LOGS, query -> query.newest(output).toArray(LogLine[]::new))
                 .on(

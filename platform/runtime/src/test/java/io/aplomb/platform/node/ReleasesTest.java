@@ -29,6 +29,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -423,12 +424,50 @@ class ReleasesTest {
             assertThat(new Poll(Polling.LIMIT).until(() -> !tasks.status(task).running())).isTrue();
             assertThat(tasks.status(task).failure()).isEmpty();
         }
-        releases.endBuild(result.digest());
+        releases.endBuild(new Build(List.of("n1"), result, task));
         releases.prune(Set.of());
 
         assertThat(log).content().isEqualTo("nobody\nnobody\n");
         assertThat(root).isEmptyDirectory();
         assertThat(source.resolve("run")).exists();
+    }
+
+    @Test
+    @SystemTest
+    void builtRelease_refusesEveryWriteOfItsAccount_exceptInScratch() throws Exception {
+        RequiredPrivileges.root();
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Artifact result = new Artifact("app", "nobody", "0123456789abcdef", "web", true);
+        releases.beginBuild(result);
+        asNobody(
+                result,
+                "umask 077; mkdir -p lib var/tmp; echo a >lib/a; echo b >b; ln b var/tmp/b; ln -s %s link"
+                        .formatted(source));
+        Object mode = Files.getAttribute(source, "unix:mode");
+
+        releases.endBuild(
+                new Build(
+                        List.of("n1"),
+                        result,
+                        new Task("web", "build", Map.of("scratch", "var/tmp"))));
+
+        String attempts =
+                "cat lib/a b; for f in new lib/new lib/a b var/new var/tmp/new; do chmod u+w . lib lib/a var; echo >>$f && echo $f; done 2>/dev/null; true";
+        assertThat(asNobody(result, attempts).lines()).containsExactly("a", "b", "var/tmp/new");
+        assertThat(Files.getAttribute(source, "unix:mode")).isEqualTo(mode);
+        releases.prune(Set.of());
+        assertThat(root).isEmptyDirectory();
+    }
+
+    private String asNobody(Artifact result, String script) throws Exception {
+        List<String> command = new ArrayList<>(SystemAccount.named("nobody").commandPrefix());
+        command.addAll(
+                List.of(
+                        "bash",
+                        "-c",
+                        "cd $0 && { " + script + "; }",
+                        root.resolve(result.digest()).resolve(result.name()).toString()));
+        return SystemPrograms.run(command.toArray(String[]::new));
     }
 
     @Test

@@ -45,14 +45,15 @@ class ContainerSoak {
     private static final String MAKE_IMAGE =
             """
             umask 022
-            mkdir -p root/bin root/www root/etc shared/web releases
+            mkdir -p root/bin root/www root/etc root/data root/cache shared/web releases
             cp "$0" root/bin/busybox
             for name in sh cat echo grep httpd id sleep; do ln -s busybox root/bin/$name; done
             echo page >root/www/index.html
+            echo brought | tee root/data/first >root/cache/first
             chown 33:33 root/www/index.html
             chown nobody: shared/web
             podman="podman --root $PWD/store --runroot $PWD/run --storage-driver vfs --events-backend none"
-            tar -C root -c . | $podman import -q --change 'ENV PORT=1' --change 'CMD ["sh", "-c", "exec httpd -f -p $PORT -h /www"]' - web
+            tar -C root -c . | $podman import -q --change 'ENV PORT=1' --change 'VOLUME /data' --change 'CMD ["sh", "-c", "exec httpd -f -p $PORT -h /www"]' - web
             $podman save -q -o web.tar web
             $podman push -q --format v2s2 --digestfile digest web dir:registry
             chmod a+r web.tar
@@ -71,7 +72,7 @@ class ContainerSoak {
                 new LocalApplication(
                         directory,
                         """
-                        image: web.tar, user: nobody, release: 'echo "$DATABASE_PASSWORD" >$FILES/released; exit 3', \
+                        image: web.tar, user: nobody, shared: /data, scratch: /cache, release: 'echo "$DATABASE_PASSWORD" >$FILES/released; exit 3', \
                         workers: {w: "trap 'echo finished; exit' TERM; sleep 2; echo begun; sleep 600 & wait"}\
                         """);
     }
@@ -95,15 +96,29 @@ class ContainerSoak {
     @Test
     void archive_runsWithTheRightsOfTheAccount_andEndsWithItsResource() throws Exception {
         assertThat(build("build")).doesNotContain("exited");
+        assertThat(
+                        application.run(
+                                "fill",
+                                application.desired().directories().getFirst().fill().parameters()))
+                .isEmpty();
         BatchProgram server = application.startServer();
         assertThat(application.get("/")).endsWith("page\n");
 
         checkCommands();
+        checkWrites();
         checkWorker();
         fence(server);
         application.startServer().stop();
         assertThat(application.isListening()).isFalse();
         checkUnmount();
+    }
+
+    @Test
+    void volume_thatNoKeyNames_failsTheBuild() throws Exception {
+        application =
+                new LocalApplication(directory, "image: web.tar, user: nobody, scratch: /dat");
+
+        assertThat(build("build")).contains("the image keeps data in /data", "exited with status");
     }
 
     @Test
@@ -120,7 +135,7 @@ class ContainerSoak {
                             "[[registry]]\nlocation = '%s'\ninsecure = true\n".formatted(host));
             Files.setAttribute(settings, "unix:mode", 0644);
             String keys =
-                    "image: '%s/web:1@%s', command: 'httpd -f -p $PORT -h /', user: nobody, environment: {CONTAINERS_REGISTRIES_CONF: %s}";
+                    "image: '%s/web:1@%s', command: 'httpd -f -p $PORT -h /', user: nobody, scratch: /data, environment: {CONTAINERS_REGISTRIES_CONF: %s}";
             application =
                     new LocalApplication(
                             directory, keys.formatted(host, "sha256:" + "0".repeat(64), settings));
@@ -197,6 +212,20 @@ class ContainerSoak {
                         "bind: Operation not permitted");
     }
 
+    private void checkWrites() throws Exception {
+        Instance instance = application.desired().instances().getFirst();
+        Map<String, String> parameters = new HashMap<>(instance.definition().parameters());
+        String script =
+                "for d in data cache tmp www; do echo new >>/$d/first; done; cat /cache/first /tmp/first";
+        parameters.put("command", instance.commandFor(List.of("sh", "-c", script)));
+        for (String run : List.of("first", "second")) {
+            assertThat(application.run(run, parameters))
+                    .contains("/www/first: Read-only file system", "brought\nnew\nnew\n")
+                    .doesNotContain("new\nnew\nnew");
+        }
+        assertThat(directory.resolve("shared/web/data/first")).hasContent("brought\nnew\nnew");
+    }
+
     private void checkWorker() throws Exception {
         BatchProgram worker =
                 application.start(
@@ -218,7 +247,7 @@ class ContainerSoak {
     }
 
     private void checkUnmount() throws Exception {
-        shell("mount -t tmpfs tmpfs shared/web");
+        shell("mount -t tmpfs tmpfs shared/web; mkdir shared/web/data");
         BatchProgram server;
         try {
             server = application.startServer();

@@ -99,7 +99,7 @@ class WagtailSoak {
                         lab.run(
                                 "echo upload | "
                                         + APP
-                                        + "run cms -- sh -c 'mkdir $FILES/images; cat >$FILES/images/a.txt; id -un; exit 7' 2>errors"))
+                                        + "run cms -- sh -c 'mkdir media/images; cat >media/images/a.txt; id -un; exit 7' 2>errors"))
                 .isEqualTo(new PlatformLab.Outcome(7, "app-cms\n"));
         assertThat(get("/media/images/a.txt")).contains("upload");
         lab.must(

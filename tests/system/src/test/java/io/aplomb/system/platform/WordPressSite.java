@@ -70,7 +70,7 @@ final class WordPressSite {
                 "/wp-content/uploads/"
                         + lab.must(
                                         APP
-                                                + "run blog -- sh -c 'cd $FILES; echo \"<?php echo 1;\" >a.php; ls */*/note.txt'")
+                                                + "run blog -- sh -c 'cd public/wp-content/uploads; echo \"<?php echo 1;\" >a.php; ls */*/note.txt'")
                                 .strip();
         assertThat(story.get(path) + story.get(path)).contains("an upload");
         assertThat(

@@ -1,0 +1,116 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.base.ShellTokenizer;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The search of an application's output for writes that its read-only release has refused. The
+ * kernel tells only the application, so its own messages are the only source. The result is advice,
+ * and no decision depends on it. Immutable.
+ *
+ * @param parameters those of the program's resource
+ */
+public record RefusedWrites(Map<String, String> parameters) {
+    /** The variable with the paths of {@code shared}, separated by spaces. */
+    private static final String SHARED = "APLOMB_SHARED=";
+
+    private static final String SCRATCH = "APLOMB_SCRATCH=";
+    private static final int MAX_PATHS = 3;
+    private static final int MAX_LINE_CHARS = 2_000;
+
+    private static final String READ_ONLY = "read-only file system";
+    private static final String REASON = "(?:permission denied|" + READ_ONLY + ")";
+    private static final String PATH = "([^\\s\\p{Cntrl}'\"():]++)";
+
+    /** The forms of Node.js and Python, Ruby, PHP, Laravel, Java, and Go and the shell's tools. */
+    private static final List<Pattern> MESSAGES =
+            Stream.of(
+                            REASON + "(?:, \\w+|:) '" + PATH + "'",
+                            REASON + " @ \\w+ - " + PATH,
+                            "\\(" + PATH + "\\): failed to open stream: " + REASON,
+                            "\"" + PATH + "\" could not be opened .*" + REASON,
+                            "the " + PATH + " directory must be present and writable",
+                            ": " + PATH + " \\(" + REASON + "\\)",
+                            "(?:AccessDenied|FileSystem)Exception: " + PATH,
+                            "(?:open|mkdir|create|directory|touch) (?!stream:)'?"
+                                    + PATH
+                                    + "'?: "
+                                    + REASON)
+                    .map(form -> Pattern.compile(form, Pattern.CASE_INSENSITIVE))
+                    .toList();
+
+    /** Returns the first few paths, as the keys {@code shared} and {@code scratch} have them. */
+    public List<String> in(List<String> lines) {
+        Set<String> paths = new LinkedHashSet<>();
+        for (String whole : lines) {
+            String line = whole.substring(0, Math.min(whole.length(), MAX_LINE_CHARS));
+            for (Pattern form : MESSAGES) {
+                Matcher message = form.matcher(line);
+                if (message.find()) {
+                    place(message.group(1)).filter(this::isReadOnly).ifPresent(paths::add);
+                }
+            }
+        }
+        return paths.stream().limit(MAX_PATHS).toList();
+    }
+
+    /** Returns a path if it is in the present release, or in the container. */
+    private Optional<String> place(String path) {
+        String release = parameters.getOrDefault("directory", "");
+        if (release.isEmpty()) {
+            return Optional.empty();
+        } else if (!path.startsWith("/")) {
+            return Optional.of(path.replaceFirst("^\\./", "")).filter(it -> !it.startsWith(".."));
+        } else if (value("CONTAINER_VARIABLES=").isPresent()) {
+            return Optional.of(path).filter(it -> !it.matches("/(proc|sys|dev|tmp)/.*"));
+        }
+        return Optional.of(path)
+                .filter(it -> it.startsWith(release + "/"))
+                .map(it -> it.substring(release.length() + 1));
+    }
+
+    /** The log also has the lines from before a directory was named. */
+    private boolean isReadOnly(String path) {
+        String name = path.replaceFirst("^/", "") + "/";
+        return Stream.of(SHARED, SCRATCH)
+                .flatMap(variable -> ShellTokenizer.of(value(variable).orElse("")).stream())
+                .noneMatch(directory -> directory.equals(".") || name.startsWith(directory + "/"));
+    }
+
+    private Optional<String> value(String prefix) {
+        return ShellTokenizer.of(parameters.getOrDefault("environment", "")).stream()
+                .filter(assignment -> assignment.startsWith(prefix))
+                .map(assignment -> assignment.substring(prefix.length()))
+                .findFirst();
+    }
+
+    /** Returns the finding for an application with this output, if it has one. */
+    public Optional<DetectedProblem> problem(String application, List<String> lines) {
+        return Optional.of(in(lines))
+                .filter(paths -> !paths.isEmpty())
+                .map(
+                        paths ->
+                                DetectedProblem.of(
+                                        Problem.WRITE_REFUSED,
+                                        "name",
+                                        application,
+                                        "paths",
+                                        String.join(", ", paths)));
+    }
+
+    /** Returns a line of advice that begins with a newline, or an empty text. */
+    public String advice(String application, List<String> lines) {
+        List<String> paths = in(lines);
+        return paths.isEmpty()
+                ? ""
+                : "\n%s could not write %s, because a release is read-only; add the directory to 'shared' if its files must be kept, or to 'scratch' if they may be lost"
+                        .formatted(application, String.join(", ", paths));
+    }
+}

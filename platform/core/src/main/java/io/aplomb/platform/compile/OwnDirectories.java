@@ -1,0 +1,90 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.cluster.pcs.ShellQuoting;
+import io.aplomb.platform.model.WritablePaths;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The directories in which an application writes, and the commands that fill the shared ones. All
+ * run under the application's account. Immutable.
+ *
+ * @param release the directory of the release that is to run
+ * @param files the application's directory in the shared files; empty if the platform has none
+ */
+public record OwnDirectories(
+        String application, String account, String release, String files, WritablePaths paths) {
+    /** The file in an earlier release that lists the written files which only that release has. */
+    public static final String LEFT = ".aplomb-left";
+
+    private static final String WRITTEN_FILES = "written-files.sh";
+
+    /**
+     * Returns the command that prints the files that have been written into a built release, and
+     * not {@linkplain #save saved} yet. A zero byte follows each name.
+     */
+    public static List<String> listing(String release) {
+        return ShellScripts.command(WRITTEN_FILES, List.of("list", release));
+    }
+
+    /** Returns the shell command with which a build ends. */
+    public static String linking(String files, WritablePaths paths) {
+        String target = paths.shared().isEmpty() ? "" : files;
+        return ShellQuoting.line(
+                ShellScripts.command(
+                        "link-shared.sh",
+                        List.of(target, words(paths.shared()), words(paths.scratch()))));
+    }
+
+    /** Returns the task that creates the shared directories, with the files of the release. */
+    public Task fill() {
+        return task(
+                release,
+                ShellScripts.command(
+                        "fill-shared.sh", List.of(application, files, words(paths.shared()))));
+    }
+
+    /** Returns the task that copies what was written into earlier releases to the shared files. */
+    public Task save(List<String> releases) {
+        Stream<String> arguments =
+                Stream.of("save", files, words(paths.shared()), words(paths.scratch()));
+        return task(
+                "/",
+                ShellScripts.command(
+                        WRITTEN_FILES, Stream.concat(arguments, releases.stream()).toList()));
+    }
+
+    /** Returns the variables that tell a container and the doctor where an application writes. */
+    static Map<String, String> variables(WritablePaths paths) {
+        Map<String, String> variables =
+                new TreeMap<>(
+                        Map.of(
+                                "APLOMB_SHARED", words(paths.shared()),
+                                "APLOMB_SCRATCH", words(paths.scratch())));
+        variables.values().removeIf(String::isEmpty);
+        return variables;
+    }
+
+    /** The grammar allows no spaces in these paths. */
+    static String words(List<String> paths) {
+        return String.join(" ", paths);
+    }
+
+    private Task task(String directory, List<String> command) {
+        String name = "shared";
+        return new Task(
+                application,
+                name,
+                Map.of(
+                        "user",
+                        account,
+                        "directory",
+                        directory,
+                        "log",
+                        LogFiles.of(application, name),
+                        "command",
+                        "exec " + ShellQuoting.line(command) + ";"));
+    }
+}

@@ -1,0 +1,72 @@
+package io.aplomb.platform.file;
+
+import io.aplomb.base.yaml.YamlReader;
+import io.aplomb.platform.model.WritablePaths;
+import java.util.List;
+
+/** The reader of an application's keys {@code shared} and {@code scratch}. Not thread-safe. */
+record WritableReader(YamlReader yaml, Value application) {
+    private static final String SHARED = "shared";
+    private static final String SCRATCH = "scratch";
+
+    WritablePaths read() {
+        List<String> shared = paths(SHARED);
+        for (String key : List.of(SHARED, SCRATCH)) {
+            for (Value item : application.items(key)) {
+                checkForm(key, item);
+                String path = normalized(item.text());
+                shared.stream()
+                        .filter(directory -> key.equals(SCRATCH) || !directory.equals(path))
+                        .filter(directory -> WritablePaths.contains(directory, path))
+                        .findFirst()
+                        .ifPresent(
+                                directory ->
+                                        yaml.error(
+                                                item.at(),
+                                                "%s is already kept with the shared directory %s"
+                                                        .formatted(item.text(), directory),
+                                                "remove it, or share only other directories in "
+                                                        + directory));
+            }
+        }
+        return new WritablePaths(shared, paths(SCRATCH));
+    }
+
+    private void checkForm(String key, Value item) {
+        boolean absolute = item.text().startsWith("/");
+        if (!application.has("files") && !application.has("image")) {
+            yaml.error(
+                    item.at(),
+                    "'%s' needs 'files' or 'image'".formatted(key),
+                    "add 'files' with the application's directory");
+        } else if (application.has("image") && !absolute) {
+            yaml.error(
+                    item.at(),
+                    "a directory of a container needs its absolute path",
+                    "write a path such as /app/uploads");
+        } else if (!application.has("image") && absolute) {
+            yaml.error(
+                    item.at(),
+                    "'%s' names directories in the application's files".formatted(key),
+                    "write a relative path, such as public/uploads");
+        } else if (key.equals(SHARED) && normalized(item.text()).equals(WritablePaths.ALL)) {
+            yaml.error(
+                    item.at(),
+                    "the whole release cannot be shared, because the next one replaces it",
+                    "name the directories in which the application writes");
+        }
+    }
+
+    private List<String> paths(String key) {
+        return application.texts(key).stream()
+                .map(WritableReader::normalized)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private static String normalized(String text) {
+        String path = text.replaceAll("^\\.?/|/$", "");
+        return path.isEmpty() ? WritablePaths.ALL : path;
+    }
+}

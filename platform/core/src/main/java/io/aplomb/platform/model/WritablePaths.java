@@ -1,0 +1,62 @@
+package io.aplomb.platform.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The places in its release or its container in which an application may write. Each path is
+ * relative to the top of that, which is {@link #ALL}. Immutable.
+ *
+ * @param shared the directories that are kept in the shared files, under the same paths
+ * @param scratch the directories and files whose changes may be lost
+ */
+public record WritablePaths(List<String> shared, List<String> scratch) {
+    /** The path of the whole release or container. */
+    public static final String ALL = ".";
+
+    /** Copies the lists. */
+    public WritablePaths {
+        shared = List.copyOf(shared);
+        scratch = List.copyOf(scratch);
+    }
+
+    /** Returns whether the application writes nowhere. */
+    public boolean isEmpty() {
+        return shared.isEmpty() && scratch.isEmpty();
+    }
+
+    /** Returns whether a path is, or is below, one of the shared directories. */
+    public boolean isShared(String path) {
+        return shared.stream().anyMatch(directory -> contains(directory, path));
+    }
+
+    /** Returns whether the application may write at a path. */
+    public boolean covers(String path) {
+        return isShared(path) || scratch.stream().anyMatch(directory -> contains(directory, path));
+    }
+
+    /** Returns whether a path is, or is below, a directory. */
+    public static boolean contains(String directory, String path) {
+        return directory.equals(ALL) || (path + "/").startsWith(directory + "/");
+    }
+
+    /**
+     * Returns the paths for an earlier release. It must find the uploads where they are now, and
+     * may also write where it did then.
+     */
+    WritablePaths returnedTo(WritablePaths earlier) {
+        return new WritablePaths(
+                Stream.concat(
+                                shared.stream(),
+                                earlier.shared.stream().filter(this::isApartFromShared))
+                        .toList(),
+                Stream.concat(earlier.scratch.stream(), scratch.stream())
+                        .filter(path -> !isShared(path))
+                        .distinct()
+                        .toList());
+    }
+
+    private boolean isApartFromShared(String directory) {
+        return !isShared(directory) && shared.stream().noneMatch(path -> contains(directory, path));
+    }
+}

@@ -1,0 +1,54 @@
+#!/bin/bash
+# fill-shared.sh APPLICATION FILES SHARED
+#
+# Runs in a release. It creates the shared directories in FILES, and copies into them what the release has brought. A file that the
+# application has changed or deleted stays as it is. The hashes of the files that the previous run has seen tell these cases apart.
+set -efu -o pipefail
+export PATH=/usr/bin:/bin LC_ALL=C
+files=$2 record=$2/.aplomb-brought.$1
+
+for path in $3; do mkdir -p "$files/$path"; done
+[ -d .aplomb-brought ] || exit 0
+cd .aplomb-brought
+
+# Each entry has 64 characters, two spaces and a name. Only files have a hash.
+entries=$(mktemp)
+trap 'rm -f "$entries"' EXIT
+{
+  find . ! -type f -printf "$(printf %064d 0)  %p\0"
+  find . -type f -exec sha256sum -z {} +
+} | sort -z >"$entries"
+cmp -s "$entries" "$record" && exit 0
+
+declare -A former
+if [ -e "$record" ]; then
+  while IFS= read -r -d '' entry; do former[${entry:66}]=${entry:0:64}; done <"$record"
+fi
+
+# put FILE TARGET: a reader finds the former file or the whole new one.
+put() {
+  cp -P --remove-destination "$1" "$record.partial"
+  [ -L "$1" ] || chmod u+w "$record.partial"
+  mkdir -p "${2%/*}"
+  mv -T "$record.partial" "$2"
+}
+
+while IFS= read -r -d '' entry; do
+  name=${entry:66} target=$files/${entry:68} known=${former[${entry:66}]-}
+  if [ "$known" = "${entry:0:64}" ]; then
+    continue
+  elif [ -z "$known" ]; then
+    if [ -e "$target" ] || [ -L "$target" ]; then
+      continue
+    elif [ -d "$name" ] && [ ! -L "$name" ]; then
+      mkdir -p "$target"
+    else
+      put "$name" "$target"
+    fi
+  elif [ -f "$name" ] && [ -f "$target" ] && [ "$(sha256sum <"$target")" = "$known  -" ]; then
+    put "$name" "$target"
+  elif [ -e "$target" ] && ! cmp -s "$name" "$target"; then
+    echo "${name:2} stays as the application has changed it, although the release brings a new version"
+  fi
+done <"$entries"
+put "$entries" "$record"

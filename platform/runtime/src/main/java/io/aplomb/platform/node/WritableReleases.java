@@ -1,0 +1,166 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.FileTrees;
+import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.OwnDirectories;
+import io.aplomb.platform.plan.WrittenFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The built releases on this machine into which an application can write: those that are older than
+ * {@link Sealing}, and those of an application that runs as root.
+ *
+ * @param root the directory of the {@link Releases}
+ */
+record WritableReleases(Path root) {
+    private static final int LIST_LIMIT_S = 120;
+
+    /** The names beyond this are not counted in a plan, but are saved like the others. */
+    private static final int LIST_BYTES = 8 << 20;
+
+    private static final int EXAMPLES = 10;
+
+    WrittenFiles[] examine(ApplicationClient.WrittenQuery[] queries)
+            throws IOException, InterruptedException {
+        WrittenFiles[] answers = new WrittenFiles[queries.length];
+        for (int i = 0; i < queries.length; i++) {
+            answers[i] = examine(queries[i]);
+        }
+        return answers;
+    }
+
+    /** Examines the releases of an application, other than the one that is to run. */
+    private WrittenFiles examine(ApplicationClient.WrittenQuery query)
+            throws IOException, InterruptedException {
+        OwnDirectories wanted = query.directories();
+        List<String> releases = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        Map<String, String> links = new TreeMap<>();
+        for (Path digest : FileTrees.children(root)) {
+            Path release = digest.resolve(wanted.application());
+            if (release.toString().equals(wanted.release()) || !isBuilt(release)) {
+                continue;
+            }
+            boolean running = query.running().contains(release.toString());
+            if (running) {
+                links.putAll(otherLinks(release, wanted));
+            }
+            if (isWritable(release) && owner(release).uid() == account(wanted).uid()) {
+                List<String> written = list(release);
+                names.addAll(written);
+                if (!written.isEmpty() || (running && !wanted.paths().shared().isEmpty())) {
+                    releases.add(release.toString());
+                }
+            }
+        }
+        List<String> unnamed = names.stream().filter(name -> !wanted.paths().covers(name)).toList();
+        return new WrittenFiles(
+                wanted.application(),
+                releases.stream().sorted().toList(),
+                (int) names.stream().filter(wanted.paths()::isShared).count(),
+                unnamed.size(),
+                examples(unnamed),
+                links);
+    }
+
+    private static SystemAccount account(OwnDirectories wanted) throws IOException {
+        return SystemAccount.named(wanted.account());
+    }
+
+    /** Returns the first name of each directory, those nearest to the top first. */
+    private static List<String> examples(Collection<String> names) {
+        Map<String, String> byDirectory = new TreeMap<>();
+        for (String name : names) {
+            List<String> parts = List.of(name.split("/", -1));
+            int depth = Math.clamp(parts.size() - 1, 1, 3);
+            byDirectory.merge(
+                    String.join("/", parts.subList(0, depth)),
+                    name,
+                    (first, second) -> first.compareTo(second) < 0 ? first : second);
+        }
+        return byDirectory.values().stream().limit(EXAMPLES).map(LogLine::printable).toList();
+    }
+
+    private static Map<String, String> otherLinks(Path release, OwnDirectories wanted)
+            throws IOException {
+        Map<String, String> links = new TreeMap<>();
+        for (String path : wanted.paths().shared()) {
+            Path link = release.resolve(path);
+            account(wanted)
+                    .run(
+                            () -> {
+                                if (Files.isSymbolicLink(link) && Files.isDirectory(link)) {
+                                    Path target = link.toRealPath();
+                                    Path next = Path.of(wanted.files(), path);
+                                    if (!(Files.exists(next) && Files.isSameFile(next, target))
+                                            && !FileTrees.children(target).isEmpty()) {
+                                        links.put(path, LogLine.printable(target.toString()));
+                                    }
+                                }
+                            });
+        }
+        return links;
+    }
+
+    /**
+     * Returns whether the directory of a digest holds written files that may exist nowhere else.
+     */
+    static boolean holdsWrittenFiles(Path digest) throws IOException, InterruptedException {
+        for (Path release : FileTrees.children(digest)) {
+            if (isBuilt(release)
+                    && isWritable(release)
+                    && (has(release, OwnDirectories.LEFT) || !list(release).isEmpty())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isBuilt(Path release) {
+        return Files.exists(release.resolveSibling(Build.MARKER))
+                && Files.isDirectory(release)
+                && !release.toString().endsWith(Build.DEPENDENCIES);
+    }
+
+    /** No application runs in the directory of an image. */
+    private static boolean isWritable(Path release) throws IOException {
+        return Files.size(release.resolveSibling(Build.MARKER)) == 0
+                && !(has(release, "container") && has(release, "image-id"));
+    }
+
+    private static boolean has(Path release, String name) throws IOException {
+        return owner(release)
+                .call(() -> Files.exists(release.resolve(name), LinkOption.NOFOLLOW_LINKS));
+    }
+
+    private static SystemAccount owner(Path release) throws IOException {
+        return SystemAccount.withId((int) Files.getAttribute(release, "unix:uid"));
+    }
+
+    private static List<String> list(Path release) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(owner(release).commandPrefix());
+        command.addAll(OwnDirectories.listing(release.toString()));
+        ProcessRunner.Result result =
+                new ProcessRunner(command)
+                        .directory("/")
+                        .capture(LIST_BYTES)
+                        .run(LIST_LIMIT_S, TimeUnit.SECONDS);
+        if (result.status() != 0) {
+            throw new IOException(
+                    "cannot look for written files in %s: %s"
+                            .formatted(release, result.errors().strip()));
+        }
+        return result.output().isEmpty() ? List.of() : List.of(result.output().split("\0", 0));
+    }
+}

@@ -1,0 +1,181 @@
+package io.aplomb.platform.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.platform.compile.Build;
+import io.aplomb.platform.compile.OwnDirectories;
+import io.aplomb.platform.compile.Task;
+import io.aplomb.platform.model.WritablePaths;
+import io.aplomb.platform.plan.WrittenFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the scripts for an application's shared directories on real files. */
+class OwnDirectoriesTest {
+    private static final WritablePaths PATHS =
+            new WritablePaths(List.of("public/uploads"), List.of("tmp"));
+
+    @TempDir private Path directory;
+    private Path root;
+    private Path files;
+    private Path uploads;
+    private int releases;
+
+    @BeforeEach
+    void createDirectories() throws Exception {
+        root = Files.createDirectory(directory.resolve("releases"));
+        files = Files.createDirectory(directory.resolve("shared"));
+        uploads = files.resolve("public/uploads");
+    }
+
+    private static String shell(Path in, String script) throws Exception {
+        return SystemPrograms.run("/bin/sh", "-ec", "cd \"$0\"; " + script, in.toString());
+    }
+
+    private static String run(Task task) throws Exception {
+        return shell(Path.of(task.parameter("directory")), task.parameter("command"));
+    }
+
+    private Path release(String script) throws Exception {
+        Path release = Files.createDirectories(root.resolve("%016x/web".formatted(++releases)));
+        shell(release, "mkdir -p public/uploads; " + script);
+        return release;
+    }
+
+    private OwnDirectories directories(Path release) {
+        return new OwnDirectories(
+                "web", SystemAccount.current().name(), release.toString(), files.toString(), PATHS);
+    }
+
+    private Path deploy(String script) throws Exception {
+        Path release = release(script);
+        shell(release, OwnDirectories.linking(files.toString(), PATHS));
+        run(directories(release).fill());
+        return release;
+    }
+
+    /** Returns a release that has not been sealed. Its files are older than any later one. */
+    private Path writableRelease(String script) throws Exception {
+        Path release = release(script);
+        shell(release, "touch ../" + Build.MARKER + "; sleep 0.03");
+        return release;
+    }
+
+    private WrittenFiles examine(Path running) throws Exception {
+        ApplicationClient.WrittenQuery query =
+                new ApplicationClient.WrittenQuery(
+                        directories(root.resolve("next")), List.of(running.toString()));
+        return new WritableReleases(root).examine(new ApplicationClient.WrittenQuery[] {query})[0];
+    }
+
+    private void save(Path running) throws Exception {
+        run(directories(root.resolve("next")).save(examine(running).releases()));
+    }
+
+    @Test
+    void broughtFiles_followTheRelease_unlessTheApplicationHasChangedThem() throws Exception {
+        String version =
+                "cd public/uploads; mkdir empty; ln -s same link; for f in same changed deleted '-a b' 'c\nd'; do echo %s >\"./$f\"; done;";
+        Path first = deploy(version.formatted("one"));
+        shell(first, "cd public/uploads; echo own | tee changed >upload; rm deleted");
+
+        Path second = deploy(version.formatted("two") + "echo two | tee new >upload");
+
+        assertThat(
+                        shell(
+                                        second,
+                                        "cd public/uploads; cat same link ./-a* c?d new changed upload")
+                                .lines())
+                .containsExactly("two", "two", "two", "two", "two", "own", "own");
+        assertThat(uploads.resolve("deleted")).doesNotExist();
+        assertThat(uploads.resolve("empty")).isEmptyDirectory();
+        assertThat(second.resolve("tmp")).isDirectory();
+
+        run(directories(first).fill());
+        assertThat(uploads.resolve("same")).hasContent("one");
+        assertThat(uploads.resolve("new")).hasContent("two");
+    }
+
+    @Test
+    void pathThatIsAFile_orLeadsThroughALink_failsTheBuild() {
+        assertThatThrownBy(() -> deploy("rmdir public/uploads; touch public/uploads"))
+                .hasMessageContaining("public/uploads is a file");
+        assertThatThrownBy(() -> deploy("mv public www; ln -s www public"))
+                .hasMessageContaining("'shared' cannot have a path through a symbolic link");
+    }
+
+    @Test
+    void writtenFiles_areCopied_andTheReleaseIsKeptUntilThen() throws Exception {
+        Path old = writableRelease("echo code >index.php; mkdir tmp __pycache__");
+        shell(
+                old,
+                "mkdir public/uploads/2020; echo a >'public/uploads/2020/a b'; touch -d 2020-01-01 public/uploads/*/*; touch tmp/pid __pycache__/a.pyc");
+        Releases machine = new Releases(root, Runnable::run);
+
+        assertThat(examine(old))
+                .isEqualTo(
+                        new WrittenFiles(
+                                "web", List.of(old.toString()), 1, 0, List.of(), Map.of()));
+        machine.prune(Set.of());
+        save(old);
+        assertThat(uploads.resolve("2020/a b")).hasContent("a");
+
+        shell(old, "echo late >public/uploads/late");
+        Files.delete(uploads.resolve("2020/a b"));
+        machine.prune(Set.of());
+        save(old);
+        assertThat(uploads.resolve("late")).hasContent("late");
+        assertThat(uploads.resolve("2020")).isEmptyDirectory();
+
+        machine.prune(Set.of());
+        assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void twoVersionsOfAFile_andFilesThatNoKeyNames_areNeverRemoved() throws Exception {
+        String upload = "echo %1$s >public/uploads/a; touch -d %1$s-01-01 public/uploads/a";
+        Path first = writableRelease("true");
+        Path second = writableRelease("true");
+        Path third = writableRelease("true");
+        Path fourth = writableRelease("true");
+        shell(first, upload.formatted("2021"));
+        shell(second, upload.formatted("2022"));
+        shell(third, upload.formatted("2020"));
+        shell(fourth, "echo rows >site.db");
+
+        assertThat(examine(fourth).examples()).containsExactly("site.db");
+        save(fourth);
+        new Releases(root, Runnable::run).prune(Set.of());
+
+        assertThat(uploads.resolve("a")).hasContent("2022");
+        assertThat(
+                        shell(
+                                        root,
+                                        "for d in */web; do (cd $d; xargs cat <%s); done"
+                                                .formatted(OwnDirectories.LEFT))
+                                .lines())
+                .containsExactly("2021", "2020", "rows");
+        assertThat(examine(fourth).unnamed()).isZero();
+    }
+
+    @Test
+    void linkOfABuild_toOtherFiles_isReported() throws Exception {
+        Path old =
+                writableRelease("rmdir public/uploads; ln -s %s public/uploads".formatted(files));
+        assertThat(examine(old).links()).isEmpty();
+
+        Files.writeString(files.resolve("photo"), "");
+
+        assertThat(examine(old).links())
+                .isEqualTo(Map.of("public/uploads", files.toRealPath().toString()));
+    }
+}
