@@ -1,6 +1,7 @@
 package io.aplomb.daemon;
 
 import io.aplomb.api.event.EventSink;
+import io.aplomb.cluster.agent.Preparation;
 import io.aplomb.cluster.node.LiveNodeFactory;
 import io.aplomb.cluster.node.NodeSettings;
 import io.aplomb.daemon.acme.AcmeSharing;
@@ -44,6 +45,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     private final ControlSocket socket;
     private final AcmeSharing acme;
     private final BalancerAttribute attribute;
+    private final StandbyVariable standby;
 
     /**
      * Opens the sockets and starts the node. The components start with {@link #applyConfiguration}.
@@ -79,7 +81,12 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                         .withAgents(
                                 capabilities.stream()
                                         .flatMap(each -> each.agents().stream())
-                                        .toList());
+                                        .toList())
+                        .withPreparation(
+                                capabilities.stream()
+                                        .flatMap(each -> each.preparation().stream())
+                                        .findFirst()
+                                        .orElse(Preparation.NONE));
         this.cluster =
                 ClusterDaemon.start(
                         settings,
@@ -96,6 +103,8 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
         this.attribute =
                 new BalancerAttribute(cluster.lifecycle()::node, components::isBalancerServing);
         attribute.start();
+        this.standby = new StandbyVariable(cluster.lifecycle()::node, components::balancer);
+        standby.start();
         LOG.info("the daemon is listening on {}", settings.state().socket());
     }
 
@@ -154,6 +163,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
     void detach() {
         acme.close();
         attribute.close();
+        standby.close();
         components.detach();
         cluster.detach();
     }
@@ -169,6 +179,7 @@ final class MachineDaemon implements Components.Host, AutoCloseable {
                 caches) {
             acme.close();
             attribute.close();
+            standby.close();
             cluster.announceStop();
             components.releaseAddresses();
             try {

@@ -1,6 +1,7 @@
 package io.aplomb.daemon.capability;
 
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.cluster.agent.Preparation;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.join.ForeignMachines;
@@ -46,6 +47,13 @@ public interface DaemonService extends AutoCloseable {
      * Returns the platform that follows the ticket of two sites. At most one capability has one.
      */
     default Optional<SitePlatform> sitePlatform(Sites sites) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the work that precedes the operations of resources. At most one capability has any.
+     */
+    default Optional<Preparation> preparation() {
         return Optional.empty();
     }
 

@@ -161,6 +161,11 @@ public final class Components implements ConfigDirectory {
         return haproxy.plane().filter(each -> each.processId().isPresent()).isPresent();
     }
 
+    /** Returns the data plane of haproxy.cfg, if one is running. Does not block. */
+    public Optional<DataPlane> balancer() {
+        return haproxy.plane();
+    }
+
     /** Returns the status of the configured components. Does not block. */
     public List<ComponentStatus> statuses() {
         return all.stream().flatMap(each -> each.status().stream()).toList();

@@ -627,7 +627,7 @@ final class ServerServices
         @Override
         public void serverUpdated(ServerRuntime server) {
             serverEvents.update(server);
-            if (server.inMaintenance()) {
+            if (!server.isUp()) {
                 running.closeIdle(server);
             }
         }

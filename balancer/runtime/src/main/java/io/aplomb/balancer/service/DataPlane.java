@@ -139,6 +139,13 @@ public final class DataPlane implements ManagedService {
         supervisor.routes(routes);
     }
 
+    /**
+     * Tells the serving process whether the machine's node is in standby. A new one assumes not.
+     */
+    public void setStandby(boolean standby) throws IOException {
+        supervisor.serving().call(WorkerProtocol.STANDBY, standby);
+    }
+
     /** Returns whether the configuration has an ACME certificate. Does not block. */
     public boolean usesAcme() {
         return !supervisor.acmeIds().isEmpty();

@@ -2,6 +2,7 @@ package io.aplomb.balancer.service;
 
 import static io.aplomb.host.rpc.Operation.EMPTY;
 
+import io.aplomb.api.platform.ProxyStatus;
 import io.aplomb.balancer.admin.MasterControl;
 import io.aplomb.balancer.engine.ProxyServer;
 import io.aplomb.balancer.engine.RouteTable;
@@ -107,6 +108,7 @@ final class Worker {
                 .onMessage(WorkerProtocol.SOCKETS, _ -> heldSockets())
                 .on(WorkerProtocol.PREPARE, this::prepare)
                 .on(WorkerProtocol.ROUTES, this::route)
+                .on(WorkerProtocol.STANDBY, this::setStandby)
                 .on(WorkerProtocol.FILES, files -> done(() -> StartupFiles.supply(files)))
                 .on(WorkerProtocol.ACCEPT, request -> done(() -> proxy().accept(request.enabled())))
                 .on(WorkerProtocol.PING, _ -> ping())
@@ -318,6 +320,17 @@ final class Worker {
             if (started.state() == Future.State.SUCCESS) {
                 proxy().server().routes(routes);
             }
+        }
+        return EMPTY;
+    }
+
+    private Empty setStandby(boolean standby) throws IOException {
+        String command =
+                "experimental-mode on; set var %s int(%d)"
+                        .formatted(ProxyStatus.STANDBY_VARIABLE, standby ? 1 : 0);
+        String refusal = proxy().server().command(command);
+        if (!refusal.isBlank()) {
+            throw new IOException(refusal);
         }
         return EMPTY;
     }

@@ -46,6 +46,10 @@ final class WorkerProtocol {
     static final Operation<RouteTable, Empty> ROUTES =
             new Operation<>("routes", RouteTable.class, Empty.class);
 
+    /** Sets the variable that says whether the machine's node is in standby. */
+    static final Operation<Boolean, Empty> STANDBY =
+            new Operation<>("standby", Boolean.class, Empty.class);
+
     /** Pauses or resumes accepting. */
     static final Operation<Accept, Empty> ACCEPT =
             new Operation<>("accept", Accept.class, Empty.class);

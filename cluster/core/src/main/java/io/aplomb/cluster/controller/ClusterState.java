@@ -151,6 +151,19 @@ public record ClusterState(
         return Optional.ofNullable(Cibs.transients(status(node)).get(name));
     }
 
+    /** Returns whether an administrator has put a node in standby. */
+    public boolean isStandby(String node) {
+        return Cibs.isTrue(transientAttribute(node, "standby"))
+                || configuration().childOrEmpty("nodes").children().stream()
+                        .filter(each -> node.equals(each.attribute("uname")))
+                        .flatMap(each -> each.children().stream())
+                        .flatMap(set -> set.children().stream())
+                        .anyMatch(
+                                pair ->
+                                        "standby".equals(pair.attribute("name"))
+                                                && Cibs.isTrue(pair.attribute("value")));
+    }
+
     /** Returns a cluster property, or null if it is unset. */
     public @Nullable String property(String name) {
         return Cibs.property(cib, name);

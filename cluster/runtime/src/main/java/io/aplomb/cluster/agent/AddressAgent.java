@@ -67,12 +67,13 @@ final class AddressAgent implements ResourceAgent {
         IpAddress ip = IpAddress.parse(context.call().parameter("ip", ""));
         long drainMs = AddressParameters.drainMs(context.call()).orElse(0);
         try (Network network = Network.open();
-                AddressDrain drain = new AddressDrain()) {
+                ConnectionDrain drain = new ConnectionDrain()) {
             if (ip != null
                     && drainMs > 0
                     && network.addresses().stream()
                             .anyMatch(each -> each.address().ip().equals(ip))) {
                 drain.pause(ip, drainMs);
+                ConnectionDrain.reset(ip);
             }
             return stop(network, ip);
         }

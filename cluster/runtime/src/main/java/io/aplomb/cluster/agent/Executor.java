@@ -46,6 +46,7 @@ public final class Executor implements Closeable {
 
     private final Clock clock;
     private final Agents agents;
+    private final Preparation preparation;
     private final ExecutorListener listener;
     private final HeldResources heldResources;
     private final StartParameters startParameters = new StartParameters();
@@ -80,9 +81,15 @@ public final class Executor implements Closeable {
             Thread.ofPlatform().name("executor").daemon().unstarted(this::run);
 
     private Executor(
-            Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
+            Clock clock,
+            Agents agents,
+            Preparation preparation,
+            ExecutorListener listener,
+            int limit,
+            long firstCallId) {
         this.clock = clock;
         this.agents = agents;
+        this.preparation = preparation;
         this.listener = listener;
         this.stateFile = new ExecutorStateFile(agents.paths());
         Optional<ExecutorState> saved = stateFile.read();
@@ -107,8 +114,13 @@ public final class Executor implements Closeable {
      *     daemon
      */
     public static Executor start(
-            Clock clock, Agents agents, ExecutorListener listener, int limit, long firstCallId) {
-        Executor executor = new Executor(clock, agents, listener, limit, firstCallId);
+            Clock clock,
+            Agents agents,
+            Preparation preparation,
+            ExecutorListener listener,
+            int limit,
+            long firstCallId) {
+        Executor executor = new Executor(clock, agents, preparation, listener, limit, firstCallId);
         executor.dispatcher.start();
         return executor;
     }
@@ -505,7 +517,9 @@ public final class Executor implements Closeable {
             startParameters.before(call);
             heldResources.before(agent, call);
             processes.before(call);
-            return addresses.perform(agent, request, call, interruption);
+            try (Preparation.Cleanup _ = preparation.before(call)) {
+                return addresses.perform(agent, request, call, interruption);
+            }
         } catch (InterruptedException ended) {
             return AgentResult.failed("the operation was aborted");
         } catch (RuntimeException | Error defect) {

@@ -143,6 +143,7 @@ final class LiveNode implements ClusterNode {
                             Executor.start(
                                     SystemTime.INSTANCE,
                                     agents,
+                                    settings.preparation(),
                                     new ExecutorEventForwarder(loop, handle, starts, emitter),
                                     MAX_CONCURRENT_OPERATIONS,
                                     1));

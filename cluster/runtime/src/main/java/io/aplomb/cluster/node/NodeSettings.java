@@ -1,6 +1,7 @@
 package io.aplomb.cluster.node;
 
 import io.aplomb.api.event.EventSink;
+import io.aplomb.cluster.agent.Preparation;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.VersionRange;
 import io.aplomb.cluster.fenceagent.FenceAgents;
@@ -29,7 +30,8 @@ public record NodeSettings(
         EventSink eventSink,
         VersionRange versions,
         WatchdogProgram watchdog,
-        List<ResourceAgent> agents) {
+        List<ResourceAgent> agents,
+        Preparation preparation) {
 
     /** Returns the defaults, which include fencing with the configured devices. */
     public static NodeSettings defaults(Path program) {
@@ -42,33 +44,59 @@ public record NodeSettings(
                 EventSink.NONE,
                 VersionRange.SUPPORTED,
                 WatchdogProgram.LEASE_ONLY,
-                List.of());
+                List.of(),
+                Preparation.NONE);
     }
 
     /** Returns a copy that emits events to the given sink. */
     public NodeSettings withEventSink(EventSink sink) {
-        return new NodeSettings(links, store, fencing, program, sink, versions, watchdog, agents);
+        return new NodeSettings(
+                links, store, fencing, program, sink, versions, watchdog, agents, preparation);
     }
 
     /** Returns a copy that runs another program as the watchdog process. */
     public NodeSettings withWatchdog(WatchdogProgram other) {
-        return new NodeSettings(links, store, fencing, program, eventSink, versions, other, agents);
+        return new NodeSettings(
+                links, store, fencing, program, eventSink, versions, other, agents, preparation);
     }
 
     /** Returns a copy with agents that share objects with the rest of the daemon. */
     public NodeSettings withAgents(List<ResourceAgent> others) {
         return new NodeSettings(
-                links, store, fencing, program, eventSink, versions, watchdog, List.copyOf(others));
+                links,
+                store,
+                fencing,
+                program,
+                eventSink,
+                versions,
+                watchdog,
+                List.copyOf(others),
+                preparation);
+    }
+
+    /** Returns a copy with work that precedes the operations of resources. */
+    public NodeSettings withPreparation(Preparation work) {
+        return new NodeSettings(
+                links, store, fencing, program, eventSink, versions, watchdog, agents, work);
     }
 
     /** Returns a copy that behaves like a build with another range of cluster versions. */
     NodeSettings withVersions(VersionRange range) {
-        return new NodeSettings(links, store, fencing, program, eventSink, range, watchdog, agents);
+        return new NodeSettings(
+                links, store, fencing, program, eventSink, range, watchdog, agents, preparation);
     }
 
     /** Returns a copy with other timeouts for the store. */
     NodeSettings withStore(StoreTimings timings) {
         return new NodeSettings(
-                links, timings, fencing, program, eventSink, versions, watchdog, agents);
+                links,
+                timings,
+                fencing,
+                program,
+                eventSink,
+                versions,
+                watchdog,
+                agents,
+                preparation);
     }
 }

@@ -12,6 +12,7 @@ import io.aplomb.linux.Datagram;
 import io.aplomb.linux.Poller;
 import io.aplomb.linux.RawSocket;
 import io.aplomb.linux.SocketAddresses;
+import io.aplomb.linux.netlink.TcpSockets;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
@@ -19,14 +20,17 @@ import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -385,7 +389,7 @@ class AddressAgentTest {
                         try (ServerSocket server = new ServerSocket(80);
                                 Socket open = connect(site, 60_000);
                                 Socket accepted = server.accept();
-                                AddressDrain drain = new AddressDrain()) {
+                                ConnectionDrain drain = new ConnectionDrain()) {
                             drain.pause(IpAddress.v4(0xc0000250), 1);
                             assertThatThrownBy(() -> connect(site, 100))
                                     .isInstanceOf(SocketTimeoutException.class);
@@ -400,6 +404,64 @@ class AddressAgentTest {
             assertThat(perform(machine, "stop", vip).rc()).isZero();
             assertThat(perform(machine, "monitor", vip).rc()).isEqualTo(Ocf.NOT_RUNNING);
         }
+    }
+
+    @Test
+    void stop_withDrain_resetsAClientThatOnlyWaits() throws Exception {
+        try (NetworkThread machine = machine()) {
+            machine.ip("link set lo up");
+            Map<String, String> vip = Map.of("ip", "192.0.2.80", "drain_ms", "1");
+            assertThat(perform(machine, "start", vip).rc()).isZero();
+            try (ServerSocket server = machine.run(() -> new ServerSocket(80));
+                    Socket waiting = machine.run(() -> connectFrom("192.0.2.9", "192.0.2.80", 80));
+                    Socket _ = server.accept();
+                    Socket other = machine.run(() -> connectFrom("192.0.2.9", "192.0.2.9", 80));
+                    Socket accepted = server.accept()) {
+                assertThat(perform(machine, "stop", vip).rc()).isZero();
+
+                assertThatThrownBy(() -> waiting.getInputStream().read())
+                        .isInstanceOf(SocketException.class);
+                accepted.getOutputStream().write(7);
+                assertThat(other.getInputStream().read()).isEqualTo(7);
+            }
+        }
+    }
+
+    @Test
+    void drainOfAPort_refusesNewConnectionsToIt_andEndsWithTheLastOne() throws Exception {
+        try (NetworkThread machine = machine()) {
+            machine.ip("link set lo up");
+            String own = "192.0.2.9";
+            machine.run(
+                    () -> {
+                        try (ServerSocket server = new ServerSocket(8080);
+                                ServerSocket _ = new ServerSocket(8081)) {
+                            try (Socket open = connectFrom(own, own, 8080);
+                                    Socket accepted = server.accept();
+                                    ConnectionDrain drain = new ConnectionDrain()) {
+                                drain.awaitIdle(
+                                        IpAddress.v4(0xc0000209), 8080, Duration.ofMillis(1));
+                                assertThatThrownBy(() -> connectFrom(own, own, 8080))
+                                        .isInstanceOf(ConnectException.class);
+                                connectFrom(own, own, 8081).close();
+                                open.getOutputStream().write(7);
+                                assertThat(accepted.getInputStream().read()).isEqualTo(7);
+                                assertThat(TcpSockets.isConnected(8080)).isTrue();
+                            }
+                            try (ConnectionDrain drain = new ConnectionDrain()) {
+                                drain.awaitIdle(IpAddress.v4(0xc0000209), 8080, Duration.ofDays(1));
+                            }
+                            connectFrom(own, own, 8080).close();
+                        }
+                        return own;
+                    });
+        }
+    }
+
+    private static Socket connectFrom(String from, String to, int port) throws IOException {
+        Socket socket = new Socket(InetAddress.ofLiteral(to), port, InetAddress.ofLiteral(from), 0);
+        socket.setSoTimeout(60_000);
+        return socket;
     }
 
     private static Socket connect(InetSocketAddress address, int timeoutMs) throws IOException {

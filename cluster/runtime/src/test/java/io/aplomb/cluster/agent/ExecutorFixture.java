@@ -82,6 +82,7 @@ final class ExecutorFixture implements AutoCloseable {
                             }
                         },
                         agents,
+                        Preparation.NONE,
                         new ExecutorListener() {
                             @Override
                             public void result(OperationResult result) {

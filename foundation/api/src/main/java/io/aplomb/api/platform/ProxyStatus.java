@@ -35,6 +35,9 @@ public record ProxyStatus(
      */
     public static final String YIELD_ATTRIBUTE = "#balancer-yields";
 
+    /** The variable of haproxy.cfg that is 1 while the machine's cluster node is in standby. */
+    public static final String STANDBY_VARIABLE = "proc.aplomb_standby";
+
     public ProxyStatus {
         configuration = List.copyOf(configuration);
         frontends = List.copyOf(frontends);

@@ -4,9 +4,10 @@ import io.aplomb.linux.SocketAddresses;
 import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,6 +20,9 @@ public final class TcpSockets {
     private static final byte IPPROTO_TCP = 6;
     private static final int ESTALE = 116;
 
+    private static final byte ESTABLISHED = 1;
+    private static final byte LISTEN = 10;
+
     /** Every state but TIME_WAIT, in which a socket has no process. */
     private static final int STATES = ~(1 << 6);
 
@@ -26,6 +30,8 @@ public final class TcpSockets {
     private static final int REQUEST_BYTES = 56;
     private static final int ID_BYTES = 48;
     private static final int ID_OFFSET = 4;
+    private static final int STATE_OFFSET = 1;
+    private static final int LOCAL_OFFSET = 8;
     private static final int PEER_OFFSET = 24;
     private static final int INODE_OFFSET = 68;
 
@@ -64,24 +70,60 @@ public final class TcpSockets {
                 peers);
     }
 
+    /** Like {@link #abort}, for the connections that have a local address. */
+    public static void abortOnAddress(InetAddress local) throws IOException {
+        abortAll(
+                socket ->
+                        socket.get(STATE_OFFSET) != LISTEN
+                                && address(socket, LOCAL_OFFSET).equals(local),
+                _ -> true);
+    }
+
+    /** Returns whether a local port has a connection that neither side has closed. */
+    public static boolean isConnected(int port) throws IOException {
+        try (NetlinkSocket netlink = NetlinkSocket.open(NETLINK_SOCK_DIAG)) {
+            return sockets(netlink).stream()
+                    .anyMatch(
+                            socket ->
+                                    socket.get(STATE_OFFSET) == ESTABLISHED
+                                            && Short.toUnsignedInt(socket.getShort(ID_OFFSET))
+                                                    == port);
+        }
+    }
+
     private static void abortAll(Predicate<ByteBuffer> candidates, Predicate<InetAddress> peers)
             throws IOException {
         try (NetlinkSocket netlink = NetlinkSocket.open(NETLINK_SOCK_DIAG)) {
-            for (int family : List.of(SocketAddresses.AF_INET, SocketAddresses.AF_INET6)) {
-                int peerEnd = PEER_OFFSET + (family == SocketAddresses.AF_INET ? 4 : 16);
-                var dump =
-                        new NetlinkMessage(
-                                SOCK_DIAG_BY_FAMILY, Rtnetlink.NLM_F_DUMP, request(family).array());
-                for (NetlinkReply reply : netlink.request(dump)) {
-                    byte[] socket = reply.body().toArray();
-                    InetAddress peer =
-                            InetAddress.getByAddress(
-                                    Arrays.copyOfRange(socket, PEER_OFFSET, peerEnd));
-                    if (candidates.test(ByteBuffer.wrap(socket)) && peers.test(peer)) {
-                        destroy(netlink, request(family).put(socket, ID_OFFSET, ID_BYTES).array());
-                    }
+            for (ByteBuffer socket : sockets(netlink)) {
+                if (candidates.test(socket) && peers.test(address(socket, PEER_OFFSET))) {
+                    destroy(
+                            netlink,
+                            request(socket.get(0)).put(socket.slice(ID_OFFSET, ID_BYTES)).array());
                 }
             }
+        }
+    }
+
+    private static List<ByteBuffer> sockets(NetlinkSocket netlink) throws SystemCallException {
+        List<ByteBuffer> sockets = new ArrayList<>();
+        for (int family : List.of(SocketAddresses.AF_INET, SocketAddresses.AF_INET6)) {
+            var dump =
+                    new NetlinkMessage(
+                            SOCK_DIAG_BY_FAMILY, Rtnetlink.NLM_F_DUMP, request(family).array());
+            netlink.request(dump)
+                    .forEach(reply -> sockets.add(ByteBuffer.wrap(reply.body().toArray())));
+        }
+        return sockets;
+    }
+
+    /** An IPv4 address that an IPv6 socket has mapped is returned as IPv4. */
+    private static InetAddress address(ByteBuffer socket, int offset) {
+        byte[] address = new byte[socket.get(0) == SocketAddresses.AF_INET ? 4 : 16];
+        socket.get(offset, address);
+        try {
+            return InetAddress.getByAddress(address);
+        } catch (UnknownHostException impossible) {
+            throw new AssertionError(impossible);
         }
     }
 

@@ -187,4 +187,7 @@ public sealed interface Expression {
 
     /** Rejects the packet with "port unreachable" and ends the chain. */
     record RejectPort(Family family) implements Expression {}
+
+    /** Answers a TCP segment with a reset and ends the chain. */
+    record Reset() implements Expression {}
 }

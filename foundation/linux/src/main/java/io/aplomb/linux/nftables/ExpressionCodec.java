@@ -95,6 +95,7 @@ final class ExpressionCodec {
                             .attribute(5, number(NUMBER_BYTES));
             case Expression.DestinationNat nat -> nat(nat);
             case Expression.Masquerade _, Expression.Counter _ -> {}
+            case Expression.Reset _ -> out.attribute(1, number(1));
             case Expression.RejectPort(Family family) ->
                     out.attribute(1, number(0))
                             .attribute(
@@ -121,7 +122,7 @@ final class ExpressionCodec {
             case Expression.DestinationNat _ -> "nat";
             case Expression.Masquerade _ -> "masq";
             case Expression.Counter _ -> "counter";
-            case Expression.RejectPort _ -> "reject";
+            case Expression.RejectPort _, Expression.Reset _ -> "reject";
         };
     }
 

@@ -155,10 +155,9 @@ public final class ServerPool implements PoolMetrics {
 
     /** Adds an idle connection. Returns false if the pool does not need it. */
     boolean offer(ServerConnection connection) {
-
         boolean firstOfItsKind = (connection.isProven() ? proven() : idle()) == 0;
         boolean needed = firstOfItsKind || demand.surplus(idle()) < server.config().poolLowConn();
-        if (!needed || !loop.sockets().allowsIdle() || !server.admitIdle()) {
+        if (!needed || !server.isUp() || !loop.sockets().allowsIdle() || !server.admitIdle()) {
             return false;
         }
         kindOf(connection).add(connection);
