@@ -2,7 +2,7 @@
 name: portal
 machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
 witness: node3
-entry: {address: 192.0.2.100}
+entry: {address: 192.0.2.100, tls: none}
 applications:
   web:
     on: [node1, node2]
@@ -10,3 +10,5 @@ applications:
     command: python3 server.py
     health: /health
 database: {engine: postgresql, on: [node1, node2]}
+alerts: none
+backups: none

@@ -128,7 +128,7 @@ def platform(nodes, out, settle_s):
     text = (out / "platform.yaml").read_text()
     text = text.replace("192.0.2.13}", "192.0.2.13" + "".join(f", {each}: 192.0.2.{10 + int(each[4:])}" for each in more) + "}")
     text = text.replace("    on: [node1, node2]", f"    on: [{', '.join(['node1', 'node2', *more])}]")
-    (out / "platform.yaml").write_text(text.replace("192.0.2.100}", "192.0.2.100, on: [node1, node2]}"))
+    (out / "platform.yaml").write_text(text.replace("192.0.2.100,", "192.0.2.100, on: [node1, node2],"))
     with open(out / "lab.log", "w") as log:
         try:
             subprocess.run([Aplomb.program, "lab", "up", "platform.yaml", "--name", name], cwd=out, stdout=log, stderr=log, check=True)

@@ -34,7 +34,8 @@ record StagingRefresh(LabPlatforms platforms) {
     int run(Invocation invocation, LabPlatforms.Dispatch dispatch)
             throws IOException, InterruptedException {
         Arguments command = PlatformSpec.parse(invocation);
-        Source source = Source.read(invocation.file());
+        Source opened = Source.open(invocation.file());
+        Source source = invocation.lab().isPresent() ? opened.checked() : opened.complete();
         Platform site = source.contents().main();
         Set<LabPart> parts = PlatformSpec.keptParts(command);
         try (TemporaryLab lab = TemporaryLab.reserve(platforms, LAB)) {

@@ -1,5 +1,7 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.platform.model.Database;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +14,10 @@ import java.util.regex.Pattern;
  * @param text empty for a machine without the file
  */
 public record BalancerFile(String text) {
+    private static final Pattern DATA_ROUTE =
+            Pattern.compile(
+                    "bind 127\\.0\\.0\\.1:(\\d{1,5})\n +server primary (\\S+)\\.promoted\\.aplomb:(\\d{1,5})");
+
     /** Returns whether {@link BalancerText} has routed requests to an application in it. */
     public boolean routes(String application) {
         return text.startsWith(Desired.MARKER) && text.contains("\nbackend " + application + "\n");
@@ -43,6 +49,37 @@ public record BalancerFile(String text) {
     /** Returns whether it listens on all IPv6 addresses. */
     public boolean hasIpv6() {
         return !values("bind\\s+(\\[::]|::):\\d").isEmpty();
+    }
+
+    /**
+     * Returns the time in which another balancer or the DNS follows a change of the health page, if
+     * that page fails while the machine is in standby.
+     */
+    public Optional<Duration> checkDelay() {
+        return values(Pattern.quote(ProviderRules.STANDBY) + "(\\d{1,4})").stream()
+                .map(seconds -> Duration.ofSeconds(Integer.parseInt(seconds)))
+                .findFirst();
+    }
+
+    /** A port of the loopback address that leads to a port of a replica set's primary. */
+    public record DataRoute(int localPort, String set, int port) {}
+
+    /** Returns the routes that a program uses. One without variables may use the database. */
+    public List<DataRoute> dataRoutes(Definition program) {
+        String variables =
+                program.parameters()
+                        .getOrDefault("environment", "DATABASE_PORT=" + Database.LOCAL_PORT);
+        return DATA_ROUTE
+                .matcher(text)
+                .results()
+                .map(
+                        each ->
+                                new DataRoute(
+                                        Integer.parseInt(each.group(1)),
+                                        each.group(2),
+                                        Integer.parseInt(each.group(3))))
+                .filter(each -> variables.contains("_PORT=" + each.localPort()))
+                .toList();
     }
 
     /** Returns the directory of the ACME authority, if it orders a certificate. */

@@ -184,6 +184,7 @@ record BalancerText(Platform platform) {
         frontend.add(FORWARDED_HOST);
         frontend.addAll(new RouteRules(platform.applications()).redirects());
         frontend.addAll(health());
+        frontend.addAll(ProviderRules.of(entry));
         frontend.addAll(ACCESS_LOG);
         frontend.addAll(entry.vcl().isPresent() ? List.of("default_backend cache") : routes());
         text.append(section("frontend entry", frontend));
@@ -218,7 +219,7 @@ record BalancerText(Platform platform) {
     }
 
     private ClientRules clients() {
-        return new ClientRules(platform.entry().clients());
+        return new ClientRules(platform);
     }
 
     private static List<String> acme(Entry.Acme acme) {

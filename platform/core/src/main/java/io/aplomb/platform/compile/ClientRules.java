@@ -1,12 +1,12 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.platform.model.ClientPolicy;
+import io.aplomb.platform.model.Platform;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The generator of the entry's rules that identify a client and apply its limits. */
-record ClientRules(ClientPolicy policy) {
+record ClientRules(Platform platform) {
     /** The trusted proxies that a request can pass in a row. Each takes one rule. */
     private static final int MAX_HOPS = 3;
 
@@ -20,23 +20,12 @@ record ClientRules(ClientPolicy policy) {
      * Returns the rules. They must precede those that use {@code src} or remove forwarding fields.
      */
     List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        policy.trustedProxies().forEach(network -> lines.add("acl trusted.proxy src " + network));
-        if (policy.connections() > 0 || policy.requests() > 0) {
-            // One table has both counts, because a second would need a backend, which the status
-            // would list.
-            lines.add("stick-table type string len 48 size 100k expire 1s store conn_cur");
-        }
-        String unlessProxy = hasProxies() ? " unless trusted.proxy" : "";
-        if (policy.connections() > 0) {
-            lines.add("tcp-request connection track-sc0 " + ADDRESS + unlessProxy);
-            lines.add(
-                    "tcp-request connection reject if { sc0_conn_cur gt %d }"
-                            .formatted(policy.connections()));
-        }
+        ClientPolicy policy = policy();
+        List<String> lines = connectionLines(true);
         if (hasProxies()) {
             lines.addAll(forwardedClient());
         }
+        String unlessProxy = unlessProxy(true);
         if (policy.requests() > 0) {
             lines.add("http-request track-sc1 " + ADDRESS + ",concat(/requests)" + unlessProxy);
             lines.add(
@@ -52,10 +41,44 @@ record ClientRules(ClientPolicy policy) {
         return lines;
     }
 
+    private List<String> connectionLines(boolean http) {
+        ClientPolicy policy = policy();
+        List<String> lines = new ArrayList<>();
+        if (http || policy.proxyProtocol()) {
+            policy.trustedProxies()
+                    .forEach(network -> lines.add("acl trusted.proxy src " + network));
+        }
+        if (policy.proxyProtocol()) {
+            // The machines check each other's entries, and can be in the network of the proxies.
+            platform.machines().values().forEach(own -> lines.add("acl own.machine src " + own));
+            lines.add("tcp-request connection expect-proxy layer4 if trusted.proxy !own.machine");
+        }
+        if (policy.connections() > 0 || (http && policy.requests() > 0)) {
+            // One table has both counts, because a second would need a backend, which the status
+            // would list.
+            lines.add("stick-table type string len 48 size 100k expire 1s store conn_cur");
+        }
+        if (policy.connections() > 0) {
+            // The rules of a session follow the PROXY header.
+            String rule = "tcp-request " + (policy.proxyProtocol() ? "session" : "connection");
+            lines.add(rule + " track-sc0 " + ADDRESS + unlessProxy(http));
+            lines.add(rule + " reject if { sc0_conn_cur gt %d }".formatted(policy.connections()));
+        }
+        return lines;
+    }
+
+    private String unlessProxy(boolean http) {
+        return http && hasProxies() ? " unless trusted.proxy" : "";
+    }
+
+    private ClientPolicy policy() {
+        return platform.entry().clients();
+    }
+
     /** Returns the rule that keeps slow clients from occupying the servers of a backend. */
     String buffering() {
         return "http-request set-buffering on"
-                + policy.uploadSpace().map(size -> " max-space " + mebibytes(size)).orElse("");
+                + policy().uploadSpace().map(size -> " max-space " + mebibytes(size)).orElse("");
     }
 
     private static int mebibytes(String size) {
@@ -64,9 +87,7 @@ record ClientRules(ClientPolicy policy) {
 
     /** Returns the rules of a port that carries no HTTP, which limit only the connections. */
     List<String> tcpLines() {
-        return new ClientRules(
-                        new ClientPolicy(List.of(), policy.connections(), 0, 0, Optional.empty()))
-                .lines();
+        return connectionLines(false);
     }
 
     /** Returns the condition that the client has not used HTTPS, in an entry that has TLS. */
@@ -87,7 +108,7 @@ record ClientRules(ClientPolicy policy) {
     }
 
     private boolean hasProxies() {
-        return !policy.trustedProxies().isEmpty();
+        return policy().hasForwardingProxies();
     }
 
     /**

@@ -78,6 +78,11 @@ public record Definition(String id, List<Element> elements) {
                                         || "true".equals(meta.get("maintenance")));
     }
 
+    /** Returns whether it defines an instance, a worker or a job. */
+    public boolean isOfAnApplication() {
+        return metaAttributes(main()).containsKey(Instance.APPLICATION);
+    }
+
     /** Returns whether a CIB has a node in standby. */
     public static boolean isStandby(Element cib, String node) {
         return hasAttribute(cib, node, "standby", "on");

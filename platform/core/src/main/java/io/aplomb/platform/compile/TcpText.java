@@ -30,7 +30,7 @@ record TcpText(Platform platform, Application application) {
         if (platform.entry().ipv6().isPresent() && !platform.entry().address().v6()) {
             lines.add("bind [::]:%d v6only".formatted(port.entryPort()));
         }
-        lines.addAll(new ClientRules(platform.entry().clients()).tcpLines());
+        lines.addAll(new ClientRules(platform).tcpLines());
         if (application.single()) {
             lines.add(BalancerText.SINGLE_HOLD);
             lines.add(

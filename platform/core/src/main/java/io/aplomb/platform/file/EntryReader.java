@@ -42,6 +42,7 @@ record EntryReader(YamlReader yaml, Value value) {
                 on,
                 value.text("move"),
                 external,
+                value.text("check-delay").map(Integer::valueOf),
                 value.flag("balancer", true),
                 value.flag("cache", false),
                 value.text("vcl"),
@@ -97,6 +98,7 @@ record EntryReader(YamlReader yaml, Value value) {
         int perAddress = external && proxies.isEmpty() ? 0 : ClientPolicy.DEFAULT_PER_ADDRESS;
         return new ClientPolicy(
                 proxies,
+                value.flag("proxy-protocol", false),
                 limit("connections", perAddress),
                 limit("requests", perAddress),
                 limit("min-body-rate", ClientPolicy.DEFAULT_BODY_RATE),
@@ -118,6 +120,14 @@ record EntryReader(YamlReader yaml, Value value) {
         var _ = NetworkReader.networks(yaml, value.items("trusted-proxies"));
         if (value.flag("external", false)) {
             exclude("'external'", "address", "move");
+        } else {
+            exclude("an address that moves", "check-delay");
+        }
+        if (value.flag("proxy-protocol", false) && !value.has("trusted-proxies")) {
+            yaml.error(
+                    value.at("proxy-protocol"),
+                    "'proxy-protocol' needs 'trusted-proxies'",
+                    "add it, with the addresses from which the other balancer connects");
         }
         if (!value.flag("balancer", true)) {
             exclude(
@@ -138,7 +148,13 @@ record EntryReader(YamlReader yaml, Value value) {
                         "remove 'balancer: false'");
             }
         } else if (value.has("haproxy")) {
-            exclude("your own 'haproxy'", "tls", "cache", "trusted-proxies", "limits");
+            exclude(
+                    "your own 'haproxy'",
+                    "tls",
+                    "cache",
+                    "trusted-proxies",
+                    "limits",
+                    "check-delay");
         } else if (value.has("vcl")) {
             exclude("your own 'vcl'", "cache");
         }
@@ -164,7 +180,8 @@ record EntryReader(YamlReader yaml, Value value) {
     /** Reports those of some keys that the section has. */
     void exclude(String reason, String... keys) {
         for (String key : keys) {
-            if (value.has(key)) {
+            // 'tls: none' has no value, and contradicts nothing.
+            if (value.get(key).isPresent()) {
                 yaml.error(
                         value.at(key),
                         "'%s' has no effect with %s".formatted(key, reason),

@@ -21,6 +21,7 @@ import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.Option;
 import io.aplomb.platform.file.Shape.Choice;
 import io.aplomb.platform.file.Shape.Count;
+import io.aplomb.platform.file.Shape.Declinable;
 import io.aplomb.platform.file.Shape.Flag;
 import io.aplomb.platform.file.Shape.Many;
 import io.aplomb.platform.file.Shape.Named;
@@ -106,11 +107,22 @@ final class Grammar {
                             "on",
                             MACHINES,
                             "The load balancers. Default: the machines that run an application."),
-                    optional("tls", TLS, "Serves HTTPS, and redirects HTTP to it."),
+                    optional(
+                            "tls",
+                            new Declinable(TLS),
+                            "Serves HTTPS, and redirects HTTP to it. For HTTP only, write none."),
                     optional(
                             "trusted-proxies",
                             new Many(PROXIES),
                             "The proxies or the CDN whose X-Forwarded-For and X-Forwarded-Proto are trusted."),
+                    optional(
+                            "proxy-protocol",
+                            new Flag(),
+                            "With true, the trusted proxies name the client in the PROXY protocol, and not in headers. Default: false."),
+                    optional(
+                            "check-delay",
+                            new Count(0, 1_800),
+                            "The seconds in which another balancer or the DNS follows a change of the health page. Default: 180."),
                     optional("limits", ENTRY_LIMITS, "The limits that apply to clients."),
                     optional(
                             "tcp",
@@ -352,9 +364,10 @@ final class Grammar {
                     optional("files", FILES, "A directory that the applications share."),
                     optional(
                             "backups",
-                            BACKUPS,
-                            "Backups of the database, the files and the cluster's state."),
-                    optional("alerts", ALERTS, "The recipients of alerts."),
+                            new Declinable(BACKUPS),
+                            "Backups of the database, the files and the cluster's state, or none."),
+                    optional(
+                            "alerts", new Declinable(ALERTS), "The recipients of alerts, or none."),
                     optional(
                             "recovery-site",
                             RECOVERY_SITE,

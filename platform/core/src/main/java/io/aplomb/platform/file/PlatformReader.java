@@ -57,9 +57,14 @@ public final class PlatformReader {
      * @param text its text with all that it inherits, which needs no other file
      * @param bases the names of the files that it extends
      * @param slips the errors that only keep it from being planned or applied
+     * @param omissions the safeguards about which it says nothing, each with the lines to add
      */
     public record Result(
-            PlatformFile contents, String text, Set<String> bases, List<Diagnostic> slips) {}
+            PlatformFile contents,
+            String text,
+            Set<String> bases,
+            List<Diagnostic> slips,
+            List<String> omissions) {}
 
     private PlatformReader(YamlReader yaml, Value root, Predicate<String> exists) {
         this.yaml = yaml;
@@ -118,15 +123,21 @@ public final class PlatformReader {
                     return bases.apply(name);
                 };
         Optional<Node> merged = new Inheritance(recorded, found, slips).read(file, text);
+        Optional<Value> top = merged.flatMap(node -> root(yaml, node));
         Optional<PlatformFile> contents =
-                merged.flatMap(node -> root(yaml, node))
-                        .map(root -> new PlatformReader(yaml, root, exists).sites());
+                top.map(root -> new PlatformReader(yaml, root, exists).sites());
         if (found.hasErrors() || contents.isEmpty()) {
             diagnostics.addAll(inOrder(slips, found));
             return Optional.empty();
         }
         String whole = extended.isEmpty() ? text : Inheritance.print(merged.orElseThrow());
-        return Optional.of(new Result(contents.get(), whole, Set.copyOf(extended), inOrder(slips)));
+        return Optional.of(
+                new Result(
+                        contents.get(),
+                        whole,
+                        Set.copyOf(extended),
+                        inOrder(slips),
+                        Omissions.of(top.orElseThrow(), contents.get().main())));
     }
 
     private static List<Diagnostic> inOrder(Diagnostics... lists) {

@@ -54,6 +54,11 @@ public final class Schema {
                 addSection(schema, it.section());
                 schema.add("type", array(List.of("object", "string")));
             }
+            case Shape.Declinable it -> {
+                addSection(schema, it.section());
+                schema.add("type", array(List.of("object", "string")));
+                schema.addProperty("pattern", "^" + Shape.Declinable.NONE + "$");
+            }
         }
         return schema;
     }

@@ -64,6 +64,14 @@ sealed interface Shape {
         }
     }
 
+    /**
+     * A section, or the word {@code none}. The {@link Value} of its parent then has the key, but no
+     * value for it.
+     */
+    record Declinable(Section section) implements Shape {
+        static final String NONE = "none";
+    }
+
     /** A key of a section. */
     record Key(String name, boolean required, Shape shape, String description) {
         static Key required(String name, Shape shape, String description) {

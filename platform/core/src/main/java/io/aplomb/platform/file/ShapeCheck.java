@@ -71,6 +71,14 @@ record ShapeCheck(YamlReader yaml) {
                                                     Map.of(it.first().name(), value),
                                                     Set.of(it.first().name())));
             case Shape.Abbreviated it -> section(what, key, node, it.section());
+            case Shape.Declinable it when node instanceof ScalarNode -> {
+                String advice =
+                        "write none, or a map with keys such as '%s'"
+                                .formatted(it.section().names().getFirst());
+                var _ = scalar(what, node, Shape.Declinable.NONE::equals, _ -> advice);
+                yield Optional.empty();
+            }
+            case Shape.Declinable it -> section(what, key, node, it.section());
         };
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
  * is no limit. Immutable.
  *
  * @param trustedProxies the senders whose forwarding headers name the client
+ * @param proxyProtocol whether they name it in the PROXY protocol instead
  * @param connections the open connections of one address to one balancer
  * @param requests the unfinished requests of one address on one balancer
  * @param minBodyRate the bytes per second at which the body of a request must arrive
@@ -17,6 +18,7 @@ import java.util.Optional;
  */
 public record ClientPolicy(
         List<IpNetwork> trustedProxies,
+        boolean proxyProtocol,
         int connections,
         int requests,
         int minBodyRate,
@@ -33,5 +35,10 @@ public record ClientPolicy(
     /** Copies the list. */
     public ClientPolicy {
         trustedProxies = List.copyOf(trustedProxies);
+    }
+
+    /** Returns whether proxies set the forwarding headers. One that forwards TCP does not. */
+    public boolean hasForwardingProxies() {
+        return !trustedProxies.isEmpty() && !proxyProtocol;
     }
 }

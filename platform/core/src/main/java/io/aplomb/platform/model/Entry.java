@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param on the machines that can hold the address
  * @param move the shell command that makes a provider route the address to a machine
  * @param external whether another balancer, or the DNS, leads the clients to the machines
+ * @param checkDelayS the seconds in which they follow a change of {@link #HEALTH}, if the file says
  * @param balanced false if the address moves with the only application, without a balancer
  * @param cache whether the balancers cache responses
  * @param vcl the local path of a VCL program that does so instead
@@ -27,6 +28,7 @@ public record Entry(
         List<String> on,
         Optional<String> move,
         boolean external,
+        Optional<Integer> checkDelayS,
         boolean balanced,
         boolean cache,
         Optional<String> vcl,
@@ -48,6 +50,12 @@ public record Entry(
 
     /** The page by which the other machines, or an external balancer, check an entry's balancer. */
     public static final String HEALTH = "/.aplomb-health";
+
+    /**
+     * The default of {@link #checkDelayS}. Unless configured otherwise, the balancers of AWS take a
+     * machine back after five checks that are 30 s apart.
+     */
+    public static final int DEFAULT_CHECK_DELAY_S = 180;
 
     private static final Pattern SCRIPT = Pattern.compile("(?<!\\S)\\./[\\w./+-]+");
 
@@ -105,14 +113,15 @@ public record Entry(
         return SCRIPT.matcher(move.orElseThrow()).replaceFirst(Matcher.quoteReplacement(path));
     }
 
-    /** Returns a copy whose address moves by ARP, if it has a command for that. */
-    Entry withoutMove() {
+    /** Returns a copy for a lab, which has no provider to move the address or to check the page. */
+    Entry inLab() {
         return new Entry(
                 address,
                 prefixBits,
                 on,
                 Optional.empty(),
                 external,
+                checkDelayS.or(() -> Optional.of(0)),
                 balanced,
                 cache,
                 vcl,
@@ -135,6 +144,11 @@ public record Entry(
     /** Returns the machines that run a load balancer for clients. */
     public List<String> balancers() {
         return balanced ? on : List.of();
+    }
+
+    /** Returns whether another balancer or the DNS chooses among several machines. */
+    public boolean isChosenOutside() {
+        return external && on.size() > 1;
     }
 
     /** Returns the ports on which each of those listens. */

@@ -100,6 +100,11 @@ public record Platform(
         return backups.isPresent() || link.isPresent();
     }
 
+    /** Returns whether it has a database, Valkey or shared files. */
+    public boolean hasData() {
+        return database.isPresent() || files.isPresent() || !valkeys.isEmpty();
+    }
+
     /** Returns whether this is the recovery site. */
     public boolean isRecoverySite() {
         return link.filter(each -> !each.main()).isPresent();
@@ -118,7 +123,7 @@ public record Platform(
                 machines,
                 witness,
                 timing,
-                entry.withoutMove(),
+                entry.inLab(),
                 applications.stream().map(Application::unlimited).toList(),
                 database.map(Database::inLab),
                 valkeys,

@@ -84,11 +84,7 @@ public final class SinglePoints {
             found.add(
                     "no alert reports an outage or a lost machine; add 'alerts' with 'mail' or 'webhook'");
         }
-        if (!platform.isRecoverySite()
-                && platform.backups().isEmpty()
-                && (platform.database().isPresent()
-                        || platform.files().isPresent()
-                        || !platform.valkeys().isEmpty())) {
+        if (!platform.isRecoverySite() && platform.backups().isEmpty() && platform.hasData()) {
             found.add(
                     platform.machines().size() == 1
                             ? "the data has no other copy; add 'backups'"

@@ -131,6 +131,7 @@ class KeyChangesTest {
                             .forEach(
                                     key -> addRequiredRows(prefix + key.name(), key.shape(), rows));
             case Shape.Abbreviated it -> addRequiredRows(path, it.section(), rows);
+            case Shape.Declinable it -> addRequiredRows(path, it.section(), rows);
             case Shape.Named it -> {
                 rows.add("rename " + prefix + "*");
                 addRequiredRows(prefix + "*", it.value(), rows);

@@ -37,6 +37,7 @@ class SchemaTest {
                                     key -> Stream.concat(Stream.of(key.name()), keys(key.shape())));
             case Shape.Named named -> keys(named.value());
             case Shape.Abbreviated it -> keys(it.section());
+            case Shape.Declinable it -> keys(it.section());
             default -> Stream.empty();
         };
     }

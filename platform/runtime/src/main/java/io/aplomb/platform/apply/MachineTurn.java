@@ -9,7 +9,9 @@ import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.databases.failover.Change;
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.maintenance.Maintenance.Stage;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -132,6 +135,26 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
         if (!isWitness(machine)) {
             cluster.change(new ClusterChange.Standby(machine, true));
         }
+        awaitProvider(state, cluster.nowMs());
+    }
+
+    /** Waits until another balancer or the DNS has followed a change of the health page. */
+    private void awaitProvider(Maintenance state, long changedMs)
+            throws IOException, InterruptedException {
+        String text =
+                cluster.files()
+                        .getOrDefault(state.machine(), Map.of())
+                        .getOrDefault(Desired.HAPROXY, "");
+        Duration delay = new BalancerFile(text).checkDelay().orElse(Duration.ZERO);
+        if (delay.isPositive() && Health.isActive(cluster.snapshot())) {
+            long endMs = changedMs + delay.toMillis();
+            await(
+                    delay.plus(OTHERS_LIMIT),
+                    state,
+                    () ->
+                            Optional.of("the time of check-delay has not passed")
+                                    .filter(_ -> cluster.nowMs() < endMs));
+        }
     }
 
     /**
@@ -188,6 +211,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
         for (Instance each : instances(machine)) {
             new Instances(cluster, progress).resume(each);
         }
+        long returnedMs = cluster.nowMs();
         AtomicLong completeSinceMs = new AtomicLong(cluster.nowMs());
         await(
                 RETURN_LIMIT,
@@ -201,6 +225,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                     boolean stable = cluster.nowMs() - completeSinceMs.get() >= STABLE_MS;
                     return stable ? Optional.empty() : Optional.of("the platform is not stable");
                 });
+        awaitProvider(state, returnedMs);
     }
 
     private List<Instance> instances(String machine) throws IOException {

@@ -197,6 +197,31 @@ public record Source(
         return new Source(file, author, parsed, paths, lists, facts, true);
     }
 
+    /**
+     * Returns why the file is not applied outside a lab, if it says nothing about a safeguard such
+     * as the backups.
+     */
+    public Optional<String> omissions() {
+        if (parsed.omissions().isEmpty() || isInLab()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s says nothing about the following, so it can be applied only in a lab%s\n\n%s"
+                        .formatted(
+                                file.getFileName(),
+                                parsed.bases().isEmpty() ? "" : "; 'extends' does not inherit them",
+                                String.join("\n\n", parsed.omissions())));
+    }
+
+    /** Returns a copy that is {@link #checked}, or fails with the {@link #omissions}. */
+    public Source complete() throws IOException {
+        Source checked = checked();
+        if (omissions().isPresent()) {
+            throw new IOException(omissions().get());
+        }
+        return checked;
+    }
+
     /** Returns what the file describes. */
     public PlatformFile contents() {
         return parsed.contents();

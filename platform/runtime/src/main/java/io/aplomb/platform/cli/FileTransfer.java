@@ -187,6 +187,9 @@ record FileTransfer(
         }
         int code = ssh.attach(aplomb(ssh, send(ssh, directory)));
         List<LocalFile> results = files.stream().filter(each -> each.use() != Use.READ).toList();
+        if (code == Ssh.LOST && results.isEmpty()) {
+            return code; // the command may still need its files
+        }
         try {
             for (LocalFile each : results) {
                 fetch(ssh, directory, each);

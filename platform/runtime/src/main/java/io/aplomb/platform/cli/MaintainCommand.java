@@ -6,6 +6,7 @@ import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.RunLock;
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
@@ -71,6 +72,14 @@ final class MaintainCommand {
                 String.join(", ", machines.subList(next.turn(), machines.size())),
                 ShellQuoting.line(order.command()),
                 order.reboot() ? " reboot," : "");
+        new BalancerFile(desired.file(desired.platform().entry().on().getFirst(), Desired.HAPROXY))
+                .checkDelay()
+                .filter(Duration::isPositive)
+                .ifPresent(
+                        delay ->
+                                out.printf(
+                                        "Your balancer or DNS gets %d s to follow each departure and return of an entry (check-delay).%n",
+                                        delay.toSeconds()));
         SinglePoints.of(desired.platform())
                 .forEach(each -> out.println("Single point of failure: " + each));
         SwitchoverWarnings.print(cluster, out);

@@ -114,17 +114,23 @@ public record PlatformCommands(
 
     /**
      * Checks the file, unless the command only needs the platform as it was: {@code maintain}
-     * applies nothing, and the file of {@code rebuild} comes from a backup.
+     * applies nothing, and the file of {@code rebuild} comes from a backup. Only {@code apply}
+     * insists on the safeguards, so that a lost machine can be replaced without them.
      */
     static Source checkedFor(Arguments command, Source source) throws IOException {
         return switch (command.command().getFirst()) {
             case "maintain", "rebuild" -> source;
+            case "apply" -> source.complete();
             default -> source.checked();
         };
     }
 
     static void warn(Source source, PrintStream err) throws IOException {
         source.warnings().forEach(warning -> err.println("Warning: " + warning));
+    }
+
+    static void warnOfOmissions(Source source, PrintStream err) {
+        source.omissions().ifPresent(text -> err.printf("Warning: %s%n%n", text));
     }
 
     static Source bundle(Arguments command) throws IOException {
@@ -135,6 +141,9 @@ public record PlatformCommands(
     private int plan(Arguments command) throws IOException, InterruptedException {
         Source source = source(command);
         warn(source, err);
+        if (!command.has(PlatformSpec.BUNDLE)) {
+            warnOfOmissions(source, err);
+        }
         if (command.has(PlatformSpec.OFFLINE)) {
             return planOffline(source, command);
         }

@@ -7,6 +7,7 @@ import io.aplomb.platform.apply.LocalSession;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.node.MachineClient;
@@ -40,6 +41,9 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     /** The name of the confirmation of {@link Installation}s. */
     private static final String INSTALL = "install";
 
+    /** The exit codes after a lost connection, and after the SIGHUP or SIGTERM of a shutdown. */
+    private static final Set<Integer> NODE_LOST = Set.of(Ssh.LOST, 129, 143);
+
     /** Runs a command, and returns its exit code, or 255 if the connection is lost. */
     public int run(Invocation invocation) throws IOException, InterruptedException {
         if (ConsoleTunnel.isNeeded(invocation)) {
@@ -70,8 +74,37 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
             case "apply" -> build(command, source, file.sites(), transfer);
             case "machine", "rebuild" ->
                     build(command, source, List.of(Target.site(invocation, file)), transfer);
+            case "maintain" -> maintain(invocation, file, transfer);
             default -> transfer.run(firstRunning(invocation, file));
         };
+    }
+
+    /**
+     * A maintenance goes on while the node that shows it reboots, so another node then shows the
+     * rest. That is not done if the node was lost before it had begun the maintenance, because the
+     * result of an earlier one would be shown.
+     */
+    private int maintain(Invocation invocation, PlatformFile file, FileTransfer transfer)
+            throws IOException, InterruptedException {
+        Ssh ssh = firstRunning(invocation, file);
+        Optional<Maintenance> ended =
+                client(ssh).maintenance().state().filter(last -> !last.isActive());
+        int code = transfer.run(ssh);
+        Platform site = file.siteOf(ssh.machine()).orElseThrow();
+        for (int losses = 0; NODE_LOST.contains(code) && losses < site.nodes().size(); losses++) {
+            List<String> others = new ArrayList<>(site.nodes());
+            others.remove(ssh.machine());
+            if (others.isEmpty()) {
+                break;
+            }
+            err.printf("The connection to %s has ended.%n", ssh.machine());
+            ssh = firstRunning(site, others);
+            if (client(ssh).maintenance().state().equals(ended)) {
+                break;
+            }
+            code = ssh.attach(List.of("aplomb", "maintain"));
+        }
+        return code;
     }
 
     /** The dump is written here while it is made, so it needs no space on the machine. */
@@ -89,7 +122,11 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     private Ssh firstRunning(Invocation invocation, PlatformFile file)
             throws IOException, InterruptedException {
         List<String> machines = Target.machines(invocation, file);
-        Platform site = file.siteOf(machines.getFirst()).orElseThrow();
+        return firstRunning(file.siteOf(machines.getFirst()).orElseThrow(), machines);
+    }
+
+    private Ssh firstRunning(Platform site, List<String> machines)
+            throws IOException, InterruptedException {
         Ssh ssh = RemoteSite.firstRunning(site, machines, environment);
         err.printf("Running on %s of %s, through ssh.%n", ssh.machine(), site.name());
         return ssh;
@@ -97,6 +134,7 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
 
     private int plan(Arguments command, Source source, FileTransfer transfer)
             throws IOException, InterruptedException {
+        PlatformCommands.warnOfOmissions(source, err);
         Distributions distributions = distributions(command);
         int code = 0;
         for (Platform platform : source.contents().sites()) {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.operations;
 
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.cluster.agent.Preparation;
 import io.aplomb.cluster.cli.CommandFailure;
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.controller.ClusterState;
@@ -16,6 +17,7 @@ import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.netlink.TcpSockets;
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
@@ -80,7 +82,10 @@ public final class EntryService implements DaemonService {
             for (Member member : state.membership().members()) {
                 String name = member.name();
                 String file = files.getOrDefault(name, "");
+                boolean withdrawn =
+                        state.isStandby(name) && new BalancerFile(file).checkDelay().isPresent();
                 if (!file.contains("monitor-uri " + Entry.HEALTH)
+                        || withdrawn
                         || !(has(state, name, ProxyStatus.NODE_ATTRIBUTE)
                                 || has(state, name, ProxyStatus.YIELD_ATTRIBUTE))) {
                     continue;
@@ -127,8 +132,19 @@ public final class EntryService implements DaemonService {
     }
 
     @Override
-    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
+    public Optional<Preparation> preparation() {
+        return Optional.of(
+                new InstancePreparation(
+                        () -> Optional.ofNullable(context).flatMap(daemon -> daemon.node().get())));
+    }
+
+    @Override
+    public void start(DaemonContext daemon) {
         context = daemon;
+    }
+
+    @Override
+    public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         LostNodes.subscribe(node, EntryService::endRequests);
         var _ =
                 node.subscribeState(

@@ -40,6 +40,9 @@ public record Ssh(
         String machine, String destination, Map<String, String> environment, List<String> sharing) {
     private static final Logger LOG = LoggerFactory.getLogger(Ssh.class);
 
+    /** The exit code of {@code ssh} if its connection fails. */
+    public static final int LOST = 255;
+
     /** A machine that does not answer ends a command after 15 s, or after a minute of silence. */
     private static final List<String> OPTIONS =
             List.of("-o", "ConnectTimeout=15", "-o", "ServerAliveInterval=20");

@@ -36,6 +36,7 @@ class MachineTurnTest {
     private FakeCluster cluster;
     private final List<String> patched = new ArrayList<>();
     private final List<String> rebooted = new ArrayList<>();
+    private final List<Long> patchedAtMs = new ArrayList<>();
     private String failing = "";
 
     private final class FakeHost implements MachineTurn.Host {
@@ -47,6 +48,7 @@ class MachineTurnTest {
                 assertThat(cluster.standby)
                         .isEqualTo(
                                 state.machine().equals("w") ? Set.of() : Set.of(state.machine()));
+                patchedAtMs.add(cluster.nowMs());
                 cluster.change("patch", () -> patched.add(state.machine()));
             }
         }
@@ -142,6 +144,22 @@ class MachineTurnTest {
             assertThat(patched).isEqualTo(ORDER.machines()).isEqualTo(rebooted);
             platform.assertConverged(FakePlatform.FILE);
         }
+    }
+
+    @Test
+    void externalEntry_waitsForTheProviderBeforeItsCommandAndAfterItsReturn() throws Exception {
+        platform =
+                new FakePlatform(
+                        directory,
+                        FakePlatform.FILE.replace("address: 192.0.2.100", "external: true"));
+        cluster = platform.cluster;
+
+        assertThat(run(Maintenance.of(1, ORDER)).failure()).isEmpty();
+
+        // The witness comes first, and has no entry.
+        assertThat(patchedAtMs.get(1) - patchedAtMs.get(0)).isBetween(180_000L, 240_000L);
+        assertThat(patchedAtMs.get(2) - patchedAtMs.get(1)).isBetween(360_000L, 420_000L);
+        assertThat(cluster.nowMs() - patchedAtMs.get(2)).isBetween(180_000L, 240_000L);
     }
 
     @Test

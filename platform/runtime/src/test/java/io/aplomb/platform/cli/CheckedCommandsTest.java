@@ -23,9 +23,10 @@ class CheckedCommandsTest {
             """;
 
     @TempDir Path directory;
+    private String text = FILE;
 
     private Source source(String command, String... arguments) throws Exception {
-        Path file = Files.writeString(directory.resolve("platform.yaml"), FILE);
+        Path file = Files.writeString(directory.resolve("platform.yaml"), text);
         return PlatformCommands.checkedFor(
                 CommandTable.get(command).parse(List.of(arguments)), Source.open(file.toString()));
     }
@@ -37,6 +38,17 @@ class CheckedCommandsTest {
                     .isThrownBy(() -> source(command))
                     .withMessageContaining("platform.yaml:5:26: error: a command line cannot");
         }
+    }
+
+    @Test
+    void fileWithoutSafeguards_isRefusedOnlyByApply() throws Exception {
+        text = FILE.replace(" {secret:token}", "");
+
+        assertThatIOException()
+                .isThrownBy(() -> source("apply"))
+                .withMessageContainingAll("tls: none", "alerts: none");
+        assertThat(source("machine", "replace", "n1").isChecked()).isTrue();
+        assertThat(source("drill").isChecked()).isTrue();
     }
 
     @Test

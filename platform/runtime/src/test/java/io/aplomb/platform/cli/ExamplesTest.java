@@ -16,6 +16,7 @@ import io.aplomb.doctor.facts.ClusterFile;
 import io.aplomb.doctor.facts.Configurations;
 import io.aplomb.doctor.facts.ProxyFile;
 import io.aplomb.platform.compile.Artifact;
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
@@ -151,6 +152,33 @@ class ExamplesTest {
     }
 
     @Test
+    void program_awaitsTheRoutesOfItsOwnData() {
+        Desired desired =
+                compile(
+                        read("""
+                        name: routes
+                        machines: {a: 192.0.2.1}
+                        entry: {address: 192.0.2.100}
+                        applications:
+                          shop: {on: a, command: ./shop}
+                          blog: {on: a, command: ./blog, path: /blog}
+                        database: {engine: postgresql, on: a}
+                        valkey: {on: a}
+                        """)
+                                .main());
+        BalancerFile file = new BalancerFile(desired.file("a", Desired.HAPROXY));
+
+        assertThat(desired.instances())
+                .hasSize(2)
+                .allSatisfy(
+                        instance ->
+                                assertThat(file.dataRoutes(instance.definition()))
+                                        .extracting(BalancerFile.DataRoute::set)
+                                        .containsExactly(
+                                                "database", "valkey-" + instance.application()));
+    }
+
+    @Test
     void requestKeys_compileAsRecorded() throws IOException {
         check(
                 "requests",
@@ -214,7 +242,7 @@ class ExamplesTest {
     @Test
     void examples_areAsShortAsPromised() throws IOException {
         assertThat(Files.readAllLines(EXAMPLES.resolve("portal/platform.yaml")))
-                .hasSizeLessThanOrEqualTo(12);
+                .hasSizeLessThanOrEqualTo(14);
         for (String name : APPLICATIONS) {
             assertThat(Files.readAllLines(EXAMPLES.resolve(name + "/platform.yaml")))
                     .hasSizeLessThanOrEqualTo(30);

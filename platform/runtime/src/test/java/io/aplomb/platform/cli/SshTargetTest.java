@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.node.Archive;
+import io.aplomb.platform.node.MaintenanceClient;
 import io.aplomb.platform.remote.Ssh;
 import io.aplomb.testkit.Executables;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +41,8 @@ class SshTargetTest {
             """
             name: shop
             machines: {n1: 192.0.2.11, n2: 192.0.2.12}
-            entry: {address: 203.0.113.7, move: ./move}
+            entry: {address: 203.0.113.7, move: ./move, tls: none}
+            alerts: none
             applications:
               web: {on: [n1, n2], files: ../web, command: python3 server.py}
             """;
@@ -53,6 +58,7 @@ class SshTargetTest {
             while [ "$1" != -- ]; do shift; done
             [ -e "$2" ] || { echo "no route to $2" >&2; exit 255; }
             case $3 in *'uname -n'*) cat "$2" ;; *apt-cache*) echo candidate python3 3.11 ;;
+              *' aplomb maintain --call '*) cat "known-$2" 2>/dev/null || echo '{"value":null}' ;;
               *mktemp*) echo /var/tmp/aplomb-bundle.1 ;;
               */last-bundle) cat >copy-bundle ;; *'cat >'*) cat >"copy-${3##*/}" ;; *base64*) printf 'Welcome\\n\\nAP8K' ;;
               *' rm -rf '*) touch removed ;; *' aplomb host auth'* | *' aplomb cluster token'*) cat >/dev/null ;;
@@ -287,6 +293,16 @@ class SshTargetTest {
     }
 
     @Test
+    void apply_withoutHttpsAndAlerts_contactsNoMachine() throws IOException {
+        Files.writeString(file, FILE.replace(", tls: none}\nalerts: none", "}"));
+
+        assertThat(run("apply", file.toString(), "--confirm=install")).isOne();
+        assertThat(printed()).contains("tls: none", "alerts: none").doesNotContain("Examining");
+        run("plan", file.toString());
+        assertThat(printed()).contains("Warning: platform.yaml says nothing", "Examining");
+    }
+
+    @Test
     void apply_withAnUnknownOption_contactsNoMachine() {
         assertThat(run("apply", "--file=" + file, "--confirm=install", "--dry-run")).isOne();
 
@@ -353,6 +369,27 @@ class SshTargetTest {
                 .contains(
                         " aplomb machine replace n1 %s\n".formatted(bundle),
                         " aplomb maintain --reboot %s -- apt-get -y upgrade\n".formatted(bundle));
+    }
+
+    @Test
+    void maintain_whoseNodeIsLost_isFollowedOnAnother_onlyIfItHasBegun() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\n" + MEMBER + RUNNING);
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + MEMBER + RUNNING);
+        program("ssh", SSH.replace("case $3 in", "case $3 in *--reboot*) exit 255 ;;"));
+
+        assertThat(run("maintain", "--reboot", "--file=" + file)).as(printed()).isEqualTo(255);
+        assertThat(directory.resolve("calls")).doesNotExist();
+
+        Maintenance begun =
+                Maintenance.of(
+                        1,
+                        new Maintenance.Order(
+                                List.of("true"), true, List.of("n2", "n1"), List.of(), List.of()));
+        Files.writeString(
+                directory.resolve("known-192.0.2.12"),
+                Json.write(new MaintenanceClient.Known(Optional.of(begun))));
+        assertThat(run("maintain", "--reboot", "--file=" + file)).as(printed()).isZero();
+        assertThat(directory.resolve("calls")).hasContent("192.0.2.12 aplomb maintain");
     }
 
     @Test

@@ -47,7 +47,8 @@ class FirstYearSoak {
             name: portal
             machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
             witness: node3
-            entry: {address: 192.0.2.100}
+            entry: {address: 192.0.2.100, tls: none}
+            alerts: none
             applications:
               web: {on: [node1, node2], files: web, command: python3 server.py, health: /health}
             database: {engine: %s, on: [node1, node2]}

@@ -170,7 +170,7 @@ class PlatformFileSoak {
     void ownHaproxyFile_servesARollout_andCanBeRemoved() throws Exception {
         String url = "http://192.0.2.100/";
         String visit = "aplomb lab exec client curl -sfi " + url + "visits";
-        lab.must("sed -i 's/100}/100, haproxy: own-haproxy.cfg}/' platform.yaml");
+        lab.must("sed -i 's/100,/100, haproxy: own-haproxy.cfg,/' platform.yaml");
         assertThat(lab.must("aplomb lab up platform.yaml")).doesNotContain("Warning");
         assertThat(lab.must(visit)).containsIgnoringCase("X-Configuration: own");
 
@@ -213,7 +213,7 @@ class PlatformFileSoak {
                 database: {engine: postgresql, on: [node1, node2]}
                 """,
                 StandardOpenOption.APPEND);
-        lab.must("sed -i 's/100}/100, cache: true}/' platform.yaml && aplomb lab up platform.yaml");
+        lab.must("sed -i 's/100,/100, cache: true,/' platform.yaml && aplomb lab up platform.yaml");
         lab.must(
                 "python3 -c \"import zipfile; z = zipfile.ZipFile('progres.war', 'a'); z.writestr('version.txt', 'two'); z.close()\"");
 

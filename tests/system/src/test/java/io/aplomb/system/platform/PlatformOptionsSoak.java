@@ -30,7 +30,7 @@ class PlatformOptionsSoak {
             name: portal
             machines: {node1: 192.0.2.11, node2: 192.0.2.12, node3: 192.0.2.13}
             witness: node3
-            entry: {address: 192.0.2.100}
+            entry: {address: 192.0.2.100, tls: none}
             applications:
               web: {on: [node1, node2], files: web, command: python3 server.py, health: /health}
             database: {engine: mysql, on: [node1, node2], data-directory: /srv/database/data}
@@ -83,7 +83,7 @@ class PlatformOptionsSoak {
             lab.must(lab.on(each, INSTALLATION));
         }
         lab.must(lab.on("node3", SERVERS));
-        apply("");
+        apply("backups: none\n");
         lab.must(
                 lab.on(
                         "node1",

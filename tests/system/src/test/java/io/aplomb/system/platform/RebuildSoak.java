@@ -7,7 +7,6 @@ import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,16 +66,15 @@ class RebuildSoak {
                 lab.prepare(each, each);
                 lab.must(lab.on(each, "install site.pem /etc/aplomb"));
             }
-            Files.writeString(
-                    directory.resolve("platform.yaml"),
+            String platform =
                     FirstYearSoak.PLATFORM.replace(
-                            "2.100}", "2.100, tls: {certificate: /etc/aplomb/site.pem}}"));
+                            "tls: none", "tls: {certificate: /etc/aplomb/site.pem}");
+            Files.writeString(directory.resolve("platform.yaml"), platform + "backups: none\n");
             adopt(lab);
 
             Files.writeString(
                     directory.resolve("platform.yaml"),
-                    RebuildChapter.backups(directory),
-                    StandardOpenOption.APPEND);
+                    platform + RebuildChapter.backups(directory));
             lab.must(lab.on("node1", "aplomb apply"));
             restoreDeletedData(lab);
             RebuildChapter chapter = new RebuildChapter(lab, directory);

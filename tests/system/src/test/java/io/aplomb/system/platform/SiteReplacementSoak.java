@@ -41,7 +41,8 @@ class SiteReplacementSoak {
             name: annex
             machines: {annex1: 192.0.2.21, annex2: 192.0.2.12, annex3: 192.0.2.13}
             witness: annex3
-            entry: {address: 192.0.2.101}
+            entry: {address: 192.0.2.101, tls: none}
+            alerts: none
             applications:
               web: {on: [annex1, annex2], files: web, command: python3 server.py, health: /health}
             database: {engine: postgresql, name: portal, on: [annex1, annex2]}
@@ -136,7 +137,7 @@ class SiteReplacementSoak {
     }
 
     private void write(String platform) throws Exception {
-        Files.writeString(directory.resolve("platform.yaml"), platform);
+        Files.writeString(directory.resolve("platform.yaml"), platform + "backups: none\n");
     }
 
     private void applyAtBoth(String main, String recovery) throws Exception {
