@@ -91,7 +91,11 @@ final class ProxyStatusMapper {
                 traffic(row, upstreamRequestRate(row)),
                 servers.stream().map(server -> server(server, running)).toList(),
                 running == null ? 0 : running.counters().sum(Counter.VISITS),
-                classification == null ? null : classification.counts().read());
+                running == null || classification == null
+                        ? null
+                        : classification
+                                .classifier()
+                                .withPages(classification.counts().read(), running.nowMs()));
     }
 
     private static ServerStatus server(StatsRow row, @Nullable BackendRuntime backend) {

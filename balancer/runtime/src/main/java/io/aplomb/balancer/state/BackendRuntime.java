@@ -700,7 +700,8 @@ public final class BackendRuntime implements ProxyFacts {
         rotation.update(servers);
     }
 
-    long nowMs() {
+    /** Returns the monotonic time. */
+    public long nowMs() {
         return clock.monotonicNs() / 1_000_000;
     }
 

@@ -146,6 +146,10 @@ final class ClassifiedRequest extends Deadline {
         long nowMs = loop.nowMs();
         boolean persistent = tried.continues(stream.persistence().preferred());
         OutcomeCounts ofServer = tried.feedback().outcomes();
+        HttpHead head = stream.requestHead();
+        if (result == Result.ERROR && head != null) {
+            classifier.pageFailed(request, () -> head.method() + " " + head.target(), nowMs);
+        }
         if (result == Result.SUCCESS) {
             classifier.succeeded(request, nowMs - startedMs, nowMs);
             moveTo(Outcome.NONE);

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Decides which alerts to deliver next, given the alert log, the recipients and the time. Each
@@ -35,8 +36,10 @@ public final class AlertDispatcher {
     /** When this node first saw each record, by record number. */
     private final Map<Long, Long> seenNs = new HashMap<>();
 
-    /** The numbers of the records that a planned maintenance explains. */
-    private final Set<Long> planned = new HashSet<>();
+    /**
+     * The numbers of the withheld records that are pending, or are the cause of an open incident.
+     */
+    private final Set<Long> omitted = new HashSet<>();
 
     /**
      * Messages to send to one recipient.
@@ -59,7 +62,9 @@ public final class AlertDispatcher {
     public List<Delivery> next(AlertLog log, List<Recipient> recipients, long nowNs) {
         offsets.keySet().retainAll(log.withDelivered().keySet());
         seenNs.keySet().retainAll(numbers(log));
-        planned.retainAll(numbers(log));
+        Set<Long> needed = numbers(log);
+        log.open().forEach(incident -> needed.add(incident.id()));
+        omitted.retainAll(needed);
         log.pending().forEach(alert -> seenNs.putIfAbsent(alert.number(), nowNs));
         log.withDelivered().forEach((key, offset) -> offsets.merge(key, offset, Math::max));
         List<Delivery> deliveries = new ArrayList<>();
@@ -75,13 +80,16 @@ public final class AlertDispatcher {
     }
 
     /**
-     * Withholds the new records that the planned maintenance of a node explains from the recipients
-     * that group by cause. Call it before {@link #next}.
+     * Withholds some new records from the recipients that group by cause. With the cause of an
+     * incident, they also do not get its end. Call it before {@link #next}.
      */
-    public void omitPlanned(AlertLog log, String node) {
+    public void omit(AlertLog log, Predicate<AlertRecord> unwanted) {
         for (AlertRecord alert : log.pending()) {
-            if (!seenNs.containsKey(alert.number()) && alert.isPlanned(node)) {
-                planned.add(alert.number());
+            boolean endsOmitted =
+                    alert.event() instanceof IncidentTransition
+                            && omitted.contains(alert.incident());
+            if (!seenNs.containsKey(alert.number()) && (endsOmitted || unwanted.test(alert))) {
+                omitted.add(alert.number());
             }
         }
     }
@@ -161,7 +169,7 @@ public final class AlertDispatcher {
         AlertDigest digest = new AlertDigest(log, recipient.selection());
         List<AlertRecord> relevant =
                 digest.relevant(pending).stream()
-                        .filter(alert -> !planned.contains(alert.number()))
+                        .filter(alert -> !omitted.contains(alert.number()))
                         .toList();
         if (relevant.isEmpty()) {
             return new Delivery(recipient, List.of(), pending.getLast().number());

@@ -11,8 +11,10 @@ import io.aplomb.cluster.alert.AlertEvent.NodeChanged;
 import io.aplomb.cluster.alert.AlertEvent.OperationFinished;
 import io.aplomb.cluster.explain.Language;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Formats alert messages in English or French. External text, such as an agent's exit reason, is
@@ -42,7 +44,7 @@ public final class AlertFormatter {
 
     /** Returns the one-line summary of a message. */
     public String subject(AlertMessage message) {
-        String line = line(message.mainRecord());
+        String line = line(message.mainRecord()).lines().findFirst().orElse("");
         long more = message.records().size() - 1L;
         boolean several = message.status() == Status.NOTICE && more > 0;
         return shared.subject(
@@ -105,7 +107,7 @@ public final class AlertFormatter {
         return String.join(", ", names);
     }
 
-    /** Returns the description of one event. */
+    /** Returns the description of one event. Any further lines have details. */
     public String line(AlertRecord alert) {
         return switch (alert.event()) {
             case NodeChanged node -> node(node);
@@ -135,7 +137,17 @@ public final class AlertFormatter {
                 notice.node().isEmpty()
                         ? messages.format("labelled", notice.resource(), what)
                         : messages.format("notice", notice.resource(), notice.node(), what);
-        return notice.text().isEmpty() ? line : line + " (" + notice.text() + ')';
+        List<String> details = notice.text().lines().toList();
+        return details.isEmpty()
+                ? line
+                : line
+                        + " ("
+                        + details.getFirst()
+                        + ')'
+                        + details.stream()
+                                .skip(1)
+                                .map(more -> "\n    " + more)
+                                .collect(Collectors.joining());
     }
 
     private String node(NodeChanged node) {

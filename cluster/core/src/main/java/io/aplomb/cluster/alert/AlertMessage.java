@@ -40,7 +40,11 @@ public record AlertMessage(Status status, long incident, List<AlertRecord> recor
             if (each.event() instanceof AlertEvent.ResourceNotice notice) {
                 Optional<String> kind = NoticeKinds.problem(notice.kind());
                 if (kind.isPresent()) {
-                    return notice.resource() + '/' + kind.get();
+                    return String.join(
+                            "/",
+                            notice.resource(),
+                            NoticeKinds.isOfNode(kind.get()) ? notice.node() : "",
+                            kind.get());
                 }
             }
         }

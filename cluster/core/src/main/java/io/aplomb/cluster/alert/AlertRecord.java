@@ -1,6 +1,5 @@
 package io.aplomb.cluster.alert;
 
-import java.util.Set;
 
 /**
  * An event with its sequence number in the alert log. Immutable.
@@ -11,14 +10,6 @@ import java.util.Set;
  *     for a standalone event
  */
 public record AlertRecord(long number, long atMs, AlertEvent event, long incident) {
-    /** The notices that the maintenance of a node causes on any node. */
-    private static final Set<String> PLANNED =
-            Set.of("switchover", "serving", "alone", "protected");
-
-    /** The notices that it causes on that node. */
-    private static final Set<String> PLANNED_ON_NODE =
-            Set.of("brick-down", "brick-up", "copy-outdated", "copy-current");
-
     /** Returns whether this record started an incident. */
     public boolean isCause() {
         return incident == number;
@@ -32,22 +23,5 @@ public record AlertRecord(long number, long atMs, AlertEvent event, long inciden
     /** Returns whether this record ends an alarm that has no incident. It is also sent at once. */
     boolean isRecovery() {
         return event instanceof AlertEvent.ResourceNotice notice && notice.isRecovery();
-    }
-
-    /**
-     * Returns whether the planned maintenance of a node explains this record. It explains no
-     * failure.
-     */
-    boolean isPlanned(String node) {
-        return incident == 0
-                && switch (event) {
-                    case AlertEvent.OperationFinished operation -> operation.succeeded();
-                    case AlertEvent.NodeChanged changed -> changed.node().equals(node);
-                    case AlertEvent.ResourceNotice notice ->
-                            PLANNED.contains(notice.kind())
-                                    || (notice.node().equals(node)
-                                            && PLANNED_ON_NODE.contains(notice.kind()));
-                    default -> false;
-                };
     }
 }

@@ -18,16 +18,25 @@ final class NoticeKinds {
                     Map.entry("files-up", "files-down"),
                     Map.entry("application-up", "application-down"),
                     Map.entry("entry-restored", "entry-impaired"),
-                    Map.entry("instance-returned", "instance-removed"));
+                    Map.entry("instance-returned", "instance-removed"),
+                    Map.entry("instance-stable", "instance-failed"),
+                    Map.entry("worker-up", "worker-down"),
+                    Map.entry("job-works", "job-failing"),
+                    Map.entry("page-works", "page-failing"),
+                    Map.entry("pages-prompt", "pages-slow"),
+                    Map.entry("disk-has-space", "disk-full-soon"));
 
     /** The alarms that no recovery follows. */
     private static final Set<String> SINGLE_ALARMS =
             Set.of("site-both-wrote", "split-brain", "maintenance-failed");
 
-    /** The kinds that report planned work or an improvement. */
+    /** The kinds that report an improvement, or work whose author sees its result. */
     private static final Set<String> ROUTINE =
             Set.of(
                     "test",
+                    "released",
+                    "release-failed",
+                    "instance-healthy",
                     "maintenance-started",
                     "maintenance-ended",
                     "switchover",
@@ -63,5 +72,12 @@ final class NoticeKinds {
         return ROUTINE.contains(kind)
                 ? Optional.empty()
                 : Optional.of(RECOVERIES.getOrDefault(kind, kind));
+    }
+
+    /**
+     * Returns whether each node has this problem separately. The copies of a volume fill together.
+     */
+    static boolean isOfNode(String problem) {
+        return !problem.equals("brick-full");
     }
 }

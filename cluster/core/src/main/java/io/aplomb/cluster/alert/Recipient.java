@@ -39,6 +39,15 @@ public record Recipient(
         return AlertTransports.of(path);
     }
 
+    /**
+     * Returns its name for messages. Of a URL, that is only the host, because the rest is private.
+     */
+    public String label() {
+        return value.isEmpty()
+                ? path
+                : value.replaceFirst("(?s)^https?://([^/?#]*@)?([^/?#]*).*", "$2");
+    }
+
     /** Returns an option's value, or empty if it is unset or blank. */
     public Optional<String> option(String name) {
         return Optional.ofNullable(options.get(name)).filter(value -> !value.isEmpty());

@@ -25,6 +25,9 @@ public record ClusterVersion(int number, Map<String, VersionRange> announced) {
     /** The version that stores a platform's network policy as protobuf. */
     public static final int PROTOBUF_POLICY = 4;
 
+    /** The version that adds a platform's alarms for crashes, jobs and pages. */
+    public static final int MORE_ALARMS = 5;
+
     static final ClusterVersion INITIAL = new ClusterVersion(FIRST, Map.of());
 
     /** Copies the map. */

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests which alerts each recipient receives, and when. */
@@ -298,22 +299,27 @@ class AlertDispatcherTest {
     }
 
     @Test
-    void plannedMaintenance_hidesItsOwnEvents_butNoFailure() {
+    void omittedCause_hidesTheEndOfItsIncident_butNoOtherRecord() {
         recipients(MAIL);
-        recordEvents(
-                done("vip", "stop", "n1"),
-                done("vip", "start", "n2"),
-                notice("n2", "switchover"),
-                notice("n1", "brick-down"),
-                new AlertEvent.NodeChanged("n1", 1, false, true, "", Set.of()));
-        dispatcher.omitPlanned(log, "n1");
+        recordEvents(failed("web", "monitor", 10_000, "n1"));
+        dispatcher.omit(log, alert -> alert.event() instanceof OperationFinished);
         assertThat(drain()).isEmpty();
 
-        recordEvents(
-                notice("n2", "brick-down"),
-                notice("", "application-down"),
-                new AlertEvent.NodeChanged("n2", 2, false, false, "", Set.of()));
-        dispatcher.omitPlanned(log, "n1");
-        assertThat(drain()).containsExactly("NOTICE 1", "ALARM 1", "ALARM 1");
+        recordEvents(done("web", "start", "n1"), notice("", "application-down"));
+        dispatcher.omit(log, alert -> alert.event() instanceof OperationFinished);
+        assertThat(drain()).containsExactly("ALARM 1");
+    }
+
+    @Test
+    void recovery_hasTheProblemOfItsAlarm_andRoutineWorkHasNone() {
+        List<String> problems =
+                Stream.of("application-down", "application-up", "database-down", "released")
+                        .map(
+                                kind ->
+                                        AlertMessage.of(new AlertRecord(1, 1, notice("", kind), 0))
+                                                .problem())
+                        .toList();
+        assertThat(problems.getFirst()).isEqualTo(problems.get(1)).isNotEqualTo(problems.get(2));
+        assertThat(problems.getLast()).isEmpty();
     }
 }

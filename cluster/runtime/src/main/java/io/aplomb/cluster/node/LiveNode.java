@@ -173,12 +173,16 @@ final class LiveNode implements ClusterNode {
                     parts.add(
                             new StoreSupervisor(
                                     localStore, membership, stateMachine, new StoreOwner()));
-            this.alerts = parts.add(new AlertService(self, this::submit, secrets));
+            this.alerts = parts.add(startAlerts(secrets));
             this.spool = AgentSpool.open(paths, requests, settings.program());
             parts.complete();
         }
         this.paths = new PathSupervisor(this, watchdog.handle(), store, loop::submit);
         startThreads();
+    }
+
+    private AlertService startAlerts(SecretSource secrets) {
+        return new AlertService(self, this::submit, secrets, new UndeliveredAlerts(this)::record);
     }
 
     private void startThreads() {

@@ -13,9 +13,7 @@ import io.aplomb.cluster.alert.Recipients;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.rules.RuleInput;
-import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.cluster.secret.SecretSource;
-import io.aplomb.host.notify.Destination;
 import io.aplomb.host.notify.NotificationService;
 import io.aplomb.host.notify.RetryPolicy;
 import io.aplomb.host.notify.UndeliveredException;
@@ -33,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,12 +58,12 @@ public final class AlertService implements AutoCloseable {
     private final String self;
     private final Function<Command, CompletableFuture<?>> submit;
     private final SecretSource source;
+    private final Results results;
     private final List<Duration> retryDelays;
     private final NotificationService notifications = new NotificationService();
     private final ScriptAlertChannel scripts;
     private final AlertDispatcher dispatcher = new AlertDispatcher();
-    private final ServiceLoader<PlannedMaintenance> maintenances =
-            ServiceLoader.load(PlannedMaintenance.class);
+    private final ServiceLoader<AlertScreen> screens = ServiceLoader.load(AlertScreen.class);
     private final LinkedBlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
     private final ExecutorService deliveries = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -80,8 +79,10 @@ public final class AlertService implements AutoCloseable {
     /** Whether this node is the leader. Deliveries check it before retrying. */
     private volatile boolean isLeader;
 
-    /** This field and the following ones are confined to the alert thread. */
-    private @Nullable ClusterState state;
+    /** The state of the last update. Deliveries check their recipient in it before retrying. */
+    private volatile @Nullable ClusterState state;
+
+    // The following fields are confined to the alert thread.
 
     /** The last quorum alert to each recipient, by key, which the next one must follow. */
     private final Map<String, CompletableFuture<Void>> quorumDeliveries = new HashMap<>();
@@ -92,14 +93,23 @@ public final class AlertService implements AutoCloseable {
     private boolean committing;
     private long nextCommitNs;
 
+    /** The receiver of the results of the built-in transports. It may block. */
+    public interface Results {
+        /** Takes the reason for which a message has not arrived, or nothing if it has. */
+        void record(Recipient recipient, Optional<String> failure) throws InterruptedException;
+    }
+
     /**
      * Starts the alert thread.
      *
      * @param submit commits a command to the replicated log
      */
     public AlertService(
-            String self, Function<Command, CompletableFuture<?>> submit, SecretSource source) {
-        this(self, submit, source, new ScriptAlertChannel(), RetryPolicy.DEFAULT.delays());
+            String self,
+            Function<Command, CompletableFuture<?>> submit,
+            SecretSource source,
+            Results results) {
+        this(self, submit, source, results, new ScriptAlertChannel(), RetryPolicy.DEFAULT.delays());
     }
 
     /** Creates an instance with a custom script channel and retry delays, for tests. */
@@ -107,11 +117,13 @@ public final class AlertService implements AutoCloseable {
             String self,
             Function<Command, CompletableFuture<?>> submit,
             SecretSource source,
+            Results results,
             ScriptAlertChannel scripts,
             List<Duration> retryDelays) {
         this.self = self;
         this.submit = submit;
         this.source = source;
+        this.results = results;
         this.scripts = scripts;
         this.retryDelays = List.copyOf(retryDelays);
         this.thread = Thread.ofVirtual().name("alerts-" + self).start(this::run);
@@ -122,6 +134,7 @@ public final class AlertService implements AutoCloseable {
      * if nothing has changed.
      */
     public void update(ClusterState current, boolean leading) {
+        state = current;
         AlertLog alertLog = current.alertLog();
         if (alertLog == lastLog && leading == seenLeading) {
             return;
@@ -129,7 +142,7 @@ public final class AlertService implements AutoCloseable {
         lastLog = alertLog;
         seenLeading = leading;
         isLeader = leading;
-        events.add(() -> state = current);
+        events.add(() -> {});
     }
 
     /**
@@ -158,7 +171,7 @@ public final class AlertService implements AutoCloseable {
                                 .getOrDefault(
                                         recipient.key(), CompletableFuture.completedFuture(null))
                                 .thenRunAsync(
-                                        () -> deliverLocal(recipient, message, sender(known)),
+                                        () -> deliverLocal(recipient, message, sender(known, self)),
                                         deliveries));
             }
         }
@@ -174,12 +187,13 @@ public final class AlertService implements AutoCloseable {
         }
     }
 
-    static List<Recipient> recipients(ClusterState state) {
+    /** Returns the recipients that are enabled now. */
+    public static List<Recipient> recipients(ClusterState state) {
         return Recipients.of(
                 state.configuration(), RuleInput.at(OffsetDateTime.now(ZoneId.systemDefault())));
     }
 
-    private AlertSender sender(ClusterState of) {
+    static AlertSender sender(ClusterState of, String self) {
         return new AlertSender(name(of), of.membership().id(), self, ZoneId.systemDefault());
     }
 
@@ -221,13 +235,11 @@ public final class AlertService implements AutoCloseable {
         if (!isLeader || snapshot == null || !snapshot.alertLog().hasRecipients()) {
             return;
         }
-        for (PlannedMaintenance maintenance : maintenances) {
-            maintenance
-                    .maintainedNode(snapshot)
-                    .ifPresent(node -> dispatcher.omitPlanned(snapshot.alertLog(), node));
+        for (AlertScreen screen : screens) {
+            dispatcher.omit(snapshot.alertLog(), alert -> screen.omits(snapshot, alert));
         }
         List<Recipient> recipients = recipients(snapshot);
-        AlertSender sender = sender(snapshot);
+        AlertSender sender = sender(snapshot, self);
         for (Delivery delivery :
                 dispatcher.next(snapshot.alertLog(), recipients, System.nanoTime())) {
             var _ = deliveries.submit(() -> deliver(delivery, sender));
@@ -235,7 +247,7 @@ public final class AlertService implements AutoCloseable {
         commitProgress(snapshot.alertLog());
     }
 
-    static String name(ClusterState state) {
+    private static String name(ClusterState state) {
         String name = state.property("cluster-name");
         return name == null || name.isEmpty() ? state.membership().cluster() : name;
     }
@@ -266,7 +278,7 @@ public final class AlertService implements AutoCloseable {
         boolean done = true;
         try {
             for (AlertMessage message : delivery.messages()) {
-                done &= deliver(delivery.recipient(), message, sender);
+                done = done && deliver(delivery.recipient(), message, sender);
             }
         } catch (InterruptedException ended) {
             done = false;
@@ -287,75 +299,79 @@ public final class AlertService implements AutoCloseable {
                 });
     }
 
-    /** Delivers a message, with retries. Returns false if the delivery is left to another node. */
-    private boolean deliver(Recipient configured, AlertMessage message, AlertSender sender)
+    /**
+     * Delivers a message, with retries. Returns false if it is left to another node, or to the
+     * recipient's new settings.
+     */
+    private boolean deliver(Recipient recipient, AlertMessage message, AlertSender sender)
             throws InterruptedException {
-        SecretExpansion secrets = new SecretExpansion(source);
-        Recipient recipient = configured.withValues(secrets::expand);
-        Optional<String> missing = secrets.failure();
-        if (missing.isPresent()) {
-            LOG.warn("alert {}: {}", recipient.key(), missing.get());
-            return true;
-        }
-        Optional<String> transport = recipient.transport();
-        if (transport.isPresent() && !AlertTransports.names().contains(transport.get())) {
-            LOG.warn("alert {}: unknown transport {}", recipient.key(), recipient.path());
-            return true;
-        }
-        Notification notification = sender.notification(recipient, message);
+        // Without a quorum, no result can be committed.
         boolean local = message.mainRecord().event() instanceof AlertEvent.QuorumChanged;
+        Results recorder = local || recipient.transport().isEmpty() ? (_, _) -> {} : results;
+        String subject = sender.subject(recipient, message);
+        AtomicInteger failures = new AtomicInteger();
         try {
-            if (transport.isEmpty()) {
-                String output = scripts.deliver(recipient, message, sender);
-                if (!output.isEmpty()) {
-                    LOG.info("alert {}: {}", recipient.key(), secrets.redact(output));
-                }
-            } else if (!send(transport.get(), recipient, notification, local, secrets)) {
-                return false;
+            boolean delivered =
+                    retryPolicy(recipient, message)
+                            .run(
+                                    () ->
+                                            new AlertAttempt(source, notifications, scripts)
+                                                    .make(recipient, message, sender),
+                                    (failure, delay) -> {
+                                        logFailure(recipient, subject, failure, "trying again");
+                                        if (failures.incrementAndGet() > retryDelays.size()) {
+                                            recorder.record(
+                                                    recipient,
+                                                    Optional.of(
+                                                            String.valueOf(failure.getMessage())));
+                                        }
+                                        return !ended.await(delay.toMillis(), TimeUnit.MILLISECONDS)
+                                                && (local || isLeader)
+                                                && isCurrent(recipient);
+                                    });
+            if (delivered) {
+                recorder.record(recipient, Optional.empty());
             }
-            LOG.debug("alert {}: delivered {}", recipient.key(), message);
+            return delivered;
         } catch (UndeliveredException failure) {
-            logFailure(recipient, notification, failure, secrets, "giving up");
+            logFailure(recipient, subject, failure, "giving up");
+            recorder.record(recipient, Optional.of(String.valueOf(failure.getMessage())));
+            return true;
         }
-        return true;
     }
 
-    /**
-     * Returns false if this node stops before a retry, or loses the leadership that a replicated
-     * alert needs.
-     */
-    private boolean send(
-            String transport,
-            Recipient recipient,
-            Notification notification,
-            boolean local,
-            SecretExpansion secrets)
-            throws UndeliveredException, InterruptedException {
-        Destination destination =
-                new Destination(
-                        transport, recipient.value(), recipient.options(), recipient.timeoutMs());
-        RetryPolicy policy = new RetryPolicy(NotificationService.retries(destination), retryDelays);
-        return policy.run(
-                () -> notifications.send(destination, notification),
-                (failure, delay) -> {
-                    logFailure(recipient, notification, failure, secrets, "trying again");
-                    return !ended.await(delay.toMillis(), TimeUnit.MILLISECONDS)
-                            && (local || isLeader);
-                });
+    /** The hour begins with the event, so a new leader continues it. */
+    private RetryPolicy retryPolicy(Recipient recipient, AlertMessage message) {
+        Optional<String> transport = recipient.transport();
+        if (transport.isEmpty()) {
+            return RetryPolicy.of(List.of());
+        }
+        RetryPolicy counted =
+                new RetryPolicy(
+                        NotificationService.retries(
+                                AlertAttempt.destination(transport.get(), recipient)),
+                        retryDelays);
+        if (transport.get().equals(AlertTransports.SNMP)
+                || recipient.option("retries").isPresent()) {
+            return counted;
+        }
+        return counted.untilAnHourAfter(
+                Duration.ofMillis(System.currentTimeMillis() - message.records().getLast().atMs()));
+    }
+
+    private boolean isCurrent(Recipient recipient) {
+        ClusterState known = state;
+        return known == null || recipients(known).contains(recipient);
     }
 
     private static void logFailure(
-            Recipient recipient,
-            Notification notification,
-            UndeliveredException failure,
-            SecretExpansion secrets,
-            String consequence) {
+            Recipient recipient, String subject, UndeliveredException failure, String consequence) {
         LOG.warn(
                 "alert {}: {} could not deliver \"{}\": {}; {}",
                 recipient.key(),
                 recipient.path(),
-                notification.subject(),
-                secrets.redact(String.valueOf(failure.getMessage())),
+                subject,
+                failure.getMessage(),
                 consequence);
     }
 

@@ -3,6 +3,7 @@ package io.aplomb.cluster.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.cluster.alert.AlertEvent;
+import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.controller.AgentName;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -40,6 +42,10 @@ final class AlertClusterFixture implements AutoCloseable {
                             "4711",
                             1,
                             List.of(member("n1", 1), member("n2", 2), member("n3", 3))));
+
+    /** The results that the service has recorded: "sent", or the reason of a failure. */
+    final List<String> results = new CopyOnWriteArrayList<>();
+
     private AlertService alerts;
     private int call;
 
@@ -48,10 +54,21 @@ final class AlertClusterFixture implements AutoCloseable {
 
     AlertClusterFixture(Element... all) {
         alerts = createAlertService();
+        configure(all);
+    }
+
+    /** Replaces the alerts. */
+    synchronized void configure(Element... all) {
         Element section = Element.of("alerts", Map.of()).withChildren(List.of(all));
         apply(
                 new Command.ReplaceConfiguration(
-                        state.configuration().withChild(section), null, "me", "words", 1000));
+                        state.configuration()
+                                .withoutChildren(each -> each.is("alerts"))
+                                .withChild(section),
+                        null,
+                        "me",
+                        "words",
+                        1000));
     }
 
     private static Member member(String name, int number) {
@@ -67,8 +84,9 @@ final class AlertClusterFixture implements AutoCloseable {
                 "n1",
                 this::submit,
                 name -> "value-of-" + name,
+                (_, failure) -> results.add(failure.orElse("sent")),
                 new ScriptAlertChannel(Optional.empty()),
-                List.of(PAUSE));
+                List.of(PAUSE, PAUSE, PAUSE));
     }
 
     static Element alert(String path, Element... inside) {
@@ -109,6 +127,20 @@ final class AlertClusterFixture implements AutoCloseable {
 
     synchronized void up(String node) {
         apply(new Command.NodeUp(node, node + "-1", Map.of(), 1_795_298_000_000L));
+    }
+
+    /** Brings a node up at the present time, so that its alert is repeated for an hour. */
+    synchronized void upNow(String node) {
+        apply(new Command.NodeUp(node, node + "-1", Map.of(), System.currentTimeMillis()));
+    }
+
+    /** Returns the result of a test of each recipient: "sent", or the reason of the failure. */
+    List<String> test() throws InterruptedException {
+        List<String> all = new ArrayList<>();
+        for (Recipient each : AlertService.recipients(state())) {
+            all.add(TestAlert.send(each, state(), "n1", name -> "value-of-" + name).orElse("sent"));
+        }
+        return all;
     }
 
     /** Brings a node up and returns its name, for use in a further call. */

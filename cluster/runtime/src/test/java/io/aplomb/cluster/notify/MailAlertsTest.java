@@ -96,6 +96,31 @@ class MailAlertsTest {
     }
 
     @Test
+    void refusedRecipient_isRecorded_andNotTriedAgain() throws Exception {
+        try (FakeSmtpServer server = new FakeSmtpServer();
+                AlertClusterFixture cluster = new AlertClusterFixture(mail(server))) {
+            server.refuse("ops@example.org");
+            server.refuse("boss@example.org");
+            cluster.upNow("n3");
+            cluster.awaitDelivered("a/r");
+            assertThat(cluster.results).containsExactly("550 nobody of that name");
+        }
+    }
+
+    @Test
+    void server_isTheConfiguredOne_andNotLocalhost() throws Exception {
+        try (FakeSmtpServer local = new FakeSmtpServer()) {
+            Element other =
+                    alert(
+                            "aplomb:mail",
+                            pairs("instance_attributes", "server", "127.0.0.2:" + local.port()),
+                            recipient("r", "ops@example.org"));
+            assertThat(test(other)).isNotEqualTo("sent");
+            assertThat(test(mail(local))).isEqualTo("sent");
+        }
+    }
+
+    @Test
     void deadServer_doesNotBlockAlertsForever() throws Exception {
         FakeSmtpServer dead = new FakeSmtpServer();
         dead.close();
@@ -129,10 +154,7 @@ class MailAlertsTest {
 
     private static String test(Element alert) throws InterruptedException {
         try (AlertClusterFixture cluster = new AlertClusterFixture(alert)) {
-            return TestAlert.send(cluster.state(), "n1", name -> "value-of-" + name)
-                    .getFirst()
-                    .failure()
-                    .orElse("sent");
+            return cluster.test().getFirst();
         }
     }
 

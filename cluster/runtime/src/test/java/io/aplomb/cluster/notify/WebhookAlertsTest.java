@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,6 +52,7 @@ class WebhookAlertsTest {
         private final BlockingQueue<Post> posts = new LinkedBlockingQueue<>();
         private final AtomicInteger refusals;
         private final int status;
+        private volatile CountDownLatch beforeResponse = new CountDownLatch(0);
 
         Receiver(int refusals, int status) throws IOException {
             this(
@@ -76,6 +78,11 @@ class WebhookAlertsTest {
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             boolean refused = refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
             posts.add(new Post(exchange.getRequestURI().toString(), headers, body));
+            try {
+                beforeResponse.await();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
             exchange.sendResponseHeaders(refused ? status : 204, -1);
             exchange.close();
         }
@@ -241,6 +248,42 @@ class WebhookAlertsTest {
 
     @Test
     @SlowTest
+    void lastingFailure_isRecorded_andRepeatedByTheNextLeader() throws Exception {
+        try (Receiver receiver = new Receiver(Integer.MAX_VALUE, 503);
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
+                                alert("aplomb:webhook", recipient("r", receiver.url())))) {
+            cluster.upNow("n3");
+            Polling.await("the failure", () -> !cluster.results.isEmpty(), () -> "");
+            assertThat(cluster.results).containsExactly("the server returned status 503");
+
+            receiver.refusals.set(0);
+            cluster.changeLeader();
+            cluster.awaitDelivered("a/r");
+            assertThat(cluster.results).endsWith("sent");
+        }
+    }
+
+    @Test
+    @SlowTest
+    void correctedRecipient_getsTheAlertThatWasBeingRepeated() throws Exception {
+        CountDownLatch corrected = new CountDownLatch(1);
+        try (Receiver wrong = new Receiver(Integer.MAX_VALUE, 503);
+                Receiver right = new Receiver(0, 0);
+                AlertClusterFixture cluster =
+                        new AlertClusterFixture(
+                                alert("aplomb:webhook", recipient("r", wrong.url())))) {
+            wrong.beforeResponse = corrected;
+            cluster.upNow("n3");
+            wrong.next();
+            cluster.configure(alert("aplomb:webhook", recipient("r", right.url())));
+            corrected.countDown();
+            assertThat(right.next().body()).contains("node n3 is online");
+        }
+    }
+
+    @Test
+    @SlowTest
     void receiver_thatRefuses_isNotTriedAgain() throws Exception {
         try (Receiver receiver = new Receiver(1, 403);
                 AlertClusterFixture cluster =
@@ -273,9 +316,7 @@ class WebhookAlertsTest {
                                         "aplomb:webhook",
                                         recipient("r", receiver.url()),
                                         recipient("s", receiver.url() + "2")))) {
-            assertThat(TestAlert.send(cluster.state(), "n1", SecretSource.NONE))
-                    .extracting(result -> result.failure().orElse("sent"))
-                    .containsExactly("the server returned status 403", "sent");
+            assertThat(cluster.test()).containsExactly("the server returned status 403", "sent");
             assertThat(receiver.next().body()).contains("this is a test alert");
         }
     }

@@ -121,8 +121,33 @@ public record ProxyStatus(
      * @param succeeded the total of the responses that are not errors
      * @param failed the total of the errors, and of the requests that have ended while they hung
      * @param hanging the requests that hang now
+     * @param slowed the total of the successes that were very slow for their pages; 0 for a server
+     * @param failingPages the pages that have worked and now fail; none for a server
      */
-    public record Outcomes(long succeeded, long failed, long hanging) {}
+    public record Outcomes(
+            long succeeded,
+            long failed,
+            long hanging,
+            long slowed,
+            List<FailingPage> failingPages) {
+        /** Copies the list, which an older version does not send. */
+        public Outcomes {
+            failingPages = List.copyOf(Objects.requireNonNullElse(failingPages, List.of()));
+        }
+
+        /** Creates results that say nothing about pages. */
+        public Outcomes(long succeeded, long failed, long hanging) {
+            this(succeeded, failed, hanging, 0, List.of());
+        }
+    }
+
+    /**
+     * A page that has worked, and whose last requests have all failed.
+     *
+     * @param name its method and its path, without its query
+     * @param failures the number of those requests
+     */
+    public record FailingPage(String name, long failures) {}
 
     /**
      * Status of a frontend.

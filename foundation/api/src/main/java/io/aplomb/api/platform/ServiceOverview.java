@@ -104,9 +104,19 @@ public record ServiceOverview(
      *
      * @param machine empty if it moves between machines
      * @param lastRunFailed false unless it is a job
+     * @param lastingFailure how a job keeps failing, or empty
      */
     public record ServedWorker(
-            String resource, String machine, boolean isJob, boolean lastRunFailed) {}
+            String resource,
+            String machine,
+            boolean isJob,
+            boolean lastRunFailed,
+            String lastingFailure) {
+        /** An older version sends no lasting failure. */
+        public ServedWorker {
+            lastingFailure = Objects.requireNonNullElse(lastingFailure, "");
+        }
+    }
 
     /**
      * An instance of an application.
@@ -149,6 +159,10 @@ public record ServiceOverview(
         /** An application cannot log in to the primary. */
         CONNECTIONS,
         /** An application cannot commit on the primary. */
-        WRITES
+        WRITES,
+        /** A page of an application that has worked now always fails. The detail names it. */
+        PAGE,
+        /** Pages of an application that were prompt succeed only after seconds. */
+        SLOWNESS
     }
 }

@@ -33,6 +33,17 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
             addOutage(problems, ProblemKind.REQUESTS_FAIL);
         }
 
+        facts.fault(FaultKind.PAGE, name)
+                .ifPresent(
+                        fault ->
+                                problems.add(
+                                        Impact.WARNING,
+                                        ProblemKind.PAGE_FAILS,
+                                        name,
+                                        fault.detail()));
+        if (facts.fault(FaultKind.SLOWNESS, name).isPresent()) {
+            problems.add(Impact.WARNING, ProblemKind.PAGES_SLOW, name);
+        }
         for (ServedInstance instance : application.instances()) {
             Problems.Entry problem = check(instance, problems);
             if (problem != null) {

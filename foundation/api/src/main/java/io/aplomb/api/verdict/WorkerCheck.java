@@ -14,7 +14,18 @@ record WorkerCheck(Facts facts, ServedApplication application) {
         for (ServedWorker worker : application.workers()) {
             String id = worker.resource();
             String trouble = trouble(worker);
-            if (facts.isStandby() || trouble.isEmpty() || trouble.equals(ResourceStatus.DISABLED)) {
+            if (facts.isStandby() || trouble.equals(ResourceStatus.DISABLED)) {
+                continue;
+            }
+            if (!worker.lastingFailure().isEmpty()) {
+                problems.add(
+                        Impact.WARNING,
+                        ProblemKind.JOB_FAILING,
+                        id,
+                        application.name(),
+                        worker.lastingFailure());
+            }
+            if (trouble.isEmpty()) {
                 continue;
             }
             problems.add(
@@ -63,7 +74,7 @@ record WorkerCheck(Facts facts, ServedApplication application) {
         long running = all.stream().filter(this::runs).count();
         List<String> failed =
                 all.stream()
-                        .filter(ServedWorker::lastRunFailed)
+                        .filter(job -> job.lastRunFailed() || !job.lastingFailure().isEmpty())
                         .map(ServedWorker::resource)
                         .toList();
         String state = running == 0 ? "down" : failed.isEmpty() ? good : "failing";

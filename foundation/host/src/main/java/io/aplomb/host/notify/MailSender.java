@@ -8,6 +8,7 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.PasswordAuthentication;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
+import jakarta.mail.URLName;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -97,7 +98,9 @@ public final class MailSender {
             throws UndeliveredException {
         Session session = session(destination);
         String from = destination.option("from").orElse("aplomb@" + node);
-        SMTPTransport transport = new SMTPTransport(session, null);
+        // The protocol selects the session's properties, such as mail.smtp.host.
+        SMTPTransport transport =
+                new SMTPTransport(session, new URLName("smtp", null, -1, null, null, null));
         try {
             MimeMessage message = compose(session, from, recipients, content);
             transport.connect();

@@ -1,6 +1,7 @@
 package io.aplomb.host.notify;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,6 +15,14 @@ public record RetryPolicy(int retries, List<Duration> delays) {
     /** Three retries, after 1, 5 and 30 seconds. */
     public static final RetryPolicy DEFAULT =
             of(List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofSeconds(30)));
+
+    /**
+     * The time for which an alert is repeated. It outlasts greylisting and a short loss of the
+     * uplink.
+     */
+    private static final Duration PERSISTENCE = Duration.ofHours(1);
+
+    private static final Duration LAST_DELAY = Duration.ofMinutes(1);
 
     /** One delivery attempt. */
     @FunctionalInterface
@@ -41,6 +50,18 @@ public record RetryPolicy(int retries, List<Duration> delays) {
     /** Returns a policy with one retry for each delay. */
     public static RetryPolicy of(List<Duration> delays) {
         return new RetryPolicy(delays.size(), delays);
+    }
+
+    /** Returns this policy with further retries, a minute apart, until an event is an hour old. */
+    public RetryPolicy untilAnHourAfter(Duration age) {
+        long more =
+                Math.clamp(
+                        PERSISTENCE.minus(age).dividedBy(LAST_DELAY),
+                        0,
+                        PERSISTENCE.dividedBy(LAST_DELAY));
+        List<Duration> all = new ArrayList<>(delays);
+        all.add(LAST_DELAY);
+        return new RetryPolicy(retries + (int) more, all);
     }
 
     /**

@@ -16,7 +16,8 @@ public final class UndeliveredException extends Exception {
         this.permanent = permanent;
     }
 
-    boolean isPermanent() {
+    /** Returns whether a retry is pointless. */
+    public boolean isPermanent() {
         return permanent;
     }
 }

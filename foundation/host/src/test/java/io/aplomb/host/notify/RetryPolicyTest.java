@@ -32,6 +32,19 @@ class RetryPolicyTest {
     }
 
     @Test
+    void alert_isRepeatedUntilItsEventIsAnHourOld() {
+        assertThatThrownBy(
+                        () ->
+                                RetryPolicy.DEFAULT
+                                        .untilAnHourAfter(Duration.ofMinutes(20))
+                                        .run(failing(99, false), (_, delay) -> waited.add(delay)))
+                .isInstanceOf(UndeliveredException.class);
+        assertThat(waited.stream().reduce(Duration.ZERO, Duration::plus))
+                .isBetween(Duration.ofMinutes(40), Duration.ofMinutes(41));
+        assertThat(RetryPolicy.DEFAULT.untilAnHourAfter(Duration.ofDays(1)).retries()).isEqualTo(3);
+    }
+
+    @Test
     void permanentFailure_isNotRetried() {
         assertThatThrownBy(() -> POLICY.run(failing(9, true), (_, _) -> true))
                 .hasMessage("attempt 1");

@@ -21,12 +21,29 @@ public record Alarm(Kind kind, String subject, String text, long raisedMs, long 
         ENTRY_IMPAIRED("entry-restored"),
         INSTANCE_REMOVED("instance-returned"),
         INSTANCE_UNHEALTHY("instance-healthy"),
-        WORKER_DOWN("worker-up");
+        WORKER_DOWN("worker-up"),
+        INSTANCE_FAILED("instance-stable"),
+        JOB_FAILING("job-works"),
+        PAGE_FAILING("page-works"),
+        PAGES_SLOW("pages-prompt");
 
         private final String endLabel;
 
         Kind(String endLabel) {
             this.endLabel = endLabel;
+        }
+
+        /** Returns whether it is about one process of an application. */
+        boolean isOfProcess() {
+            return this == INSTANCE_REMOVED
+                    || this == INSTANCE_UNHEALTHY
+                    || this == WORKER_DOWN
+                    || this == INSTANCE_FAILED;
+        }
+
+        /** Returns whether any outage can cause it. */
+        boolean followsOutages() {
+            return compareTo(INSTANCE_FAILED) >= 0;
         }
 
         /** Returns whether clients get errors. */

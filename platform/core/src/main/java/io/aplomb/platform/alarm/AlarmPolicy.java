@@ -2,6 +2,7 @@ package io.aplomb.platform.alarm;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ProxyStatus.BackendStatus;
 import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,13 +54,32 @@ public final class AlarmPolicy {
      */
     private static final int INSTANCE_ROUNDS = 13;
 
+    /** The cluster remembers a failure for 15 s, which is sure to include this many rounds. */
+    private static final int FAILURE_ROUNDS = 2;
+
+    /** These rounds outlast the cluster's memory of the failures during a command. */
+    private static final int PLANNED_ROUNDS = 5;
+
+    /** The commands that restart processes, watch them, and report their failures. */
+    private static final Set<String> RESTARTING =
+            Set.of(
+                    "apply",
+                    "app deploy",
+                    "app restart",
+                    "app rollback",
+                    "secret rotate",
+                    "machine replace",
+                    "rebuild");
+
     /** Enough for a long drill, and small enough for one entry of the log. */
     private static final int MAX_ENDED = 100;
 
     private final Map<String, RequestWatch> requests = new HashMap<>();
+    private final Map<String, PageWatch> pages = new HashMap<>();
     private final Map<Condition, Integer> presentRounds = new HashMap<>();
     private final Map<Condition, Integer> absentRounds = new HashMap<>();
     private int databaseRounds;
+    private int plannedRounds;
     private long completedRounds;
     private Join join = Join.NONE;
 
@@ -80,9 +101,22 @@ public final class AlarmPolicy {
         }
 
         int raiseRounds() {
-            return kind == Alarm.Kind.INSTANCE_UNHEALTHY || kind == Alarm.Kind.WORKER_DOWN
-                    ? INSTANCE_ROUNDS
-                    : RAISE_ROUNDS;
+            return switch (kind) {
+                case INSTANCE_UNHEALTHY, WORKER_DOWN -> INSTANCE_ROUNDS;
+                case INSTANCE_FAILED -> FAILURE_ROUNDS;
+                // These have been measured for a while.
+                case JOB_FAILING, PAGE_FAILING, PAGES_SLOW -> 1;
+                default -> RAISE_ROUNDS;
+            };
+        }
+
+        /**
+         * Returns whether one alarm reports both. A process that keeps failing passes through
+         * several conditions.
+         */
+        boolean isSameEvent(Condition other) {
+            return subject.equals(other.subject)
+                    && (kind == other.kind || (kind.isOfProcess() && other.kind.isOfProcess()));
         }
     }
 
@@ -98,6 +132,16 @@ public final class AlarmPolicy {
     public void joined(Join node) {
         if (node.compareTo(join) > 0) {
             join = node;
+        }
+    }
+
+    /**
+     * Records that a command has the platform's lock. If it restarts processes, their failures
+     * raise no alarm until shortly after its end. What clients notice still does.
+     */
+    public void commandRuns(String command) {
+        if (RESTARTING.contains(command)) {
+            plannedRounds = PLANNED_ROUNDS;
         }
     }
 
@@ -124,6 +168,10 @@ public final class AlarmPolicy {
                                 snapshot.machines()));
 
         Map<Condition, PlatformProblem> present = conditions(verdict.problems(), service);
+        if (plannedRounds > 0) {
+            plannedRounds--;
+            present.keySet().removeIf(condition -> condition.kind().isOfProcess());
+        }
         // A round without the condition cancels only one, so a crash loop is alerted too.
         presentRounds.replaceAll(
                 (condition, rounds) -> present.containsKey(condition) ? rounds : rounds - 1);
@@ -179,15 +227,20 @@ public final class AlarmPolicy {
                         .filter(application -> application.released() && !application.maintenance())
                         .toList();
         requests.keySet().retainAll(watched.stream().map(ServedApplication::name).toList());
+        pages.keySet().retainAll(requests.keySet());
         List<MeasuredFault> faults = new ArrayList<>();
         for (ServedApplication application : watched) {
             MeasuredFault fault = new MeasuredFault(FaultKind.REQUESTS, application.name(), "");
             RequestWatch watch =
                     requests.computeIfAbsent(application.name(), _ -> new RequestWatch());
-            if (watch.update(snapshot, application, known.faults().contains(fault))
+            Map<String, BackendStatus> backends = RequestWatch.backends(snapshot, application);
+            if (watch.update(backends, known.faults().contains(fault))
                     || (overdue && watch.isSuspect())) {
                 faults.add(fault);
             }
+            faults.addAll(
+                    pages.computeIfAbsent(application.name(), PageWatch::new)
+                            .update(backends, known, reportsOutage(known.alarms())));
         }
         return faults;
     }
@@ -235,17 +288,38 @@ public final class AlarmPolicy {
             return found;
         }
         for (PlatformProblem problem : problems) {
+            if (!owner(service, problem.subject()).map(ServedApplication::released).orElse(true)) {
+                continue;
+            }
+            crash(problem, service)
+                    .ifPresent(
+                            it ->
+                                    found.putIfAbsent(
+                                            new Condition(Alarm.Kind.INSTANCE_FAILED, it.subject()),
+                                            it));
             Alarm.Kind kind = alarmFor(problem.kind());
-            if (kind != null
-                    && kind.isOutage() == (problem.impact() == Impact.OUTAGE)
-                    && owner(service, problem.subject())
-                            .map(ServedApplication::released)
-                            .orElse(true)) {
+            if (kind != null && kind.isOutage() == (problem.impact() == Impact.OUTAGE)) {
                 String subject = kind == Alarm.Kind.ENTRY_DOWN ? "entry" : problem.subject();
                 found.putIfAbsent(new Condition(kind, subject), problem);
             }
         }
         return found;
+    }
+
+    /** Returns the failure of an instance's resource that a problem of that instance includes. */
+    private static Optional<PlatformProblem> crash(
+            PlatformProblem problem, ServiceOverview service) {
+        boolean ofInstance =
+                service.applications().stream()
+                        .flatMap(application -> application.instances().stream())
+                        .anyMatch(instance -> instance.resource().equals(problem.subject()));
+        return Stream.concat(Stream.of(problem), problem.related().stream())
+                .filter(each -> ofInstance && each.subject().equals(problem.subject()))
+                .filter(
+                        each ->
+                                each.kind() == ProblemKind.RESOURCE_FAILED
+                                        || each.kind() == ProblemKind.RESOURCE_DOWN)
+                .findFirst();
     }
 
     /** Returns the alarm of a kind of problem, or null. The switch must not get a default. */
@@ -267,7 +341,11 @@ public final class AlarmPolicy {
             case INSTANCE_REMOVED -> Alarm.Kind.INSTANCE_REMOVED;
             case INSTANCE_UNHEALTHY -> Alarm.Kind.INSTANCE_UNHEALTHY;
             case WORKER_DOWN, WORKER_FAILED -> Alarm.Kind.WORKER_DOWN;
-            // The cluster, or the capability that has the problem, sends its own alert.
+            case JOB_FAILING -> Alarm.Kind.JOB_FAILING;
+            case PAGE_FAILS -> Alarm.Kind.PAGE_FAILING;
+            case PAGES_SLOW -> Alarm.Kind.PAGES_SLOW;
+            // The cluster, or the capability that has the problem, sends its own alert; but see
+            // crash().
             case NO_QUORUM,
                     NODE_UNCLEAN,
                     NODE_OFFLINE,
@@ -317,7 +395,7 @@ public final class AlarmPolicy {
     }
 
     private List<Alarm> end(List<Alarm> known, Set<Condition> present, long nowMs) {
-        absentRounds.keySet().removeAll(present);
+        absentRounds.keySet().removeIf(open -> present.stream().anyMatch(open::isSameEvent));
         List<Alarm> alarms = new ArrayList<>();
         long excess = known.stream().filter(alarm -> !alarm.isOpen()).count() - MAX_ENDED;
         for (Alarm alarm : known) {
@@ -326,7 +404,7 @@ public final class AlarmPolicy {
             if (!alarm.isOpen() && excess > 0) {
                 excess--;
             } else if (alarm.isOpen()
-                    && !present.contains(condition)
+                    && present.stream().noneMatch(condition::isSameEvent)
                     && absentRounds.merge(condition, 1, Integer::sum) >= needed) {
                 absentRounds.remove(condition);
                 alarms.add(alarm.endedAt(nowMs));
@@ -344,8 +422,13 @@ public final class AlarmPolicy {
             ServiceOverview service,
             long nowMs) {
         Condition database = new Condition(Alarm.Kind.DATABASE_DOWN, Database.SET);
+        boolean outage =
+                reportsOutage(alarms)
+                        || present.keySet().stream().anyMatch(each -> each.kind().isOutage());
         for (Condition due : present.keySet()) {
-            if (presentRounds.getOrDefault(due, 0) < due.raiseRounds() || isOpen(alarms, due)) {
+            if (presentRounds.getOrDefault(due, 0) < due.raiseRounds()
+                    || isOpen(alarms, due)
+                    || (outage && due.kind().followsOutages())) {
                 continue;
             }
             boolean explained =
@@ -357,8 +440,14 @@ public final class AlarmPolicy {
             Condition cause = explained ? database : due;
             if (!isOpen(alarms, cause)) {
                 PlatformProblem problem = Objects.requireNonNull(present.get(cause));
-                alarms.add(
-                        new Alarm(cause.kind(), cause.subject(), problem.withCommand(), nowMs, 0));
+                // The cluster restarts an instance by itself, and its log has the reason.
+                String text =
+                        cause.kind() == Alarm.Kind.INSTANCE_FAILED
+                                ? problem.text()
+                                        + "; run: aplomb app logs "
+                                        + owner(service, cause.subject()).orElseThrow().name()
+                                : problem.withCommand();
+                alarms.add(new Alarm(cause.kind(), cause.subject(), text, nowMs, 0));
             }
         }
     }
@@ -383,6 +472,6 @@ public final class AlarmPolicy {
 
     private static boolean isOpen(List<Alarm> alarms, Condition condition) {
         return alarms.stream()
-                .anyMatch(alarm -> alarm.isOpen() && Condition.of(alarm).equals(condition));
+                .anyMatch(alarm -> alarm.isOpen() && Condition.of(alarm).isSameEvent(condition));
     }
 }

@@ -39,7 +39,24 @@ public record Alarms(List<Alarm> alarms, List<MeasuredFault> faults, int outageR
 
     /** Returns the fault of the database, if it has one. */
     public Optional<MeasuredFault> databaseFault() {
-        return faults.stream().filter(fault -> fault.kind() != FaultKind.REQUESTS).findFirst();
+        return faults.stream()
+                .filter(
+                        fault ->
+                                fault.kind() == FaultKind.CONNECTIONS
+                                        || fault.kind() == FaultKind.WRITES)
+                .findFirst();
+    }
+
+    /** Returns the part that a cluster can store before its version 5. */
+    public Alarms inFirstFormat() {
+        return new Alarms(
+                alarms.stream()
+                        .filter(alarm -> alarm.kind().compareTo(Alarm.Kind.WORKER_DOWN) <= 0)
+                        .toList(),
+                faults.stream()
+                        .filter(fault -> fault.kind().compareTo(FaultKind.WRITES) <= 0)
+                        .toList(),
+                outageRounds);
     }
 
     /** Returns the stored form. */

@@ -85,9 +85,10 @@ final class RequestWatch {
      *
      * @param wasFailing the committed judgment, which may be that of another leader
      */
-    boolean update(PlatformSnapshot snapshot, ServedApplication application, boolean wasFailing) {
+    boolean update(Map<String, BackendStatus> backends, boolean wasFailing) {
         boolean failing = wasFailing;
-        Map<String, Counts> current = counters(snapshot, application);
+        Map<String, Counts> current = new HashMap<>();
+        backends.forEach((key, backend) -> current.put(key, Counts.of(backend)));
         long good = 0;
         long bad = 0;
         long opened = 0;
@@ -126,22 +127,25 @@ final class RequestWatch {
         return failing;
     }
 
-    private static Map<String, Counts> counters(
+    /**
+     * Returns the HTTP backends of an application, by a key that lasts as long as their counters.
+     */
+    static Map<String, BackendStatus> backends(
             PlatformSnapshot snapshot, ServedApplication application) {
-        Map<String, Counts> counters = new HashMap<>();
+        Map<String, BackendStatus> backends = new HashMap<>();
         for (MachineStatus machine : snapshot.machines()) {
             for (ProxyStatus proxy : machine.proxies()) {
                 for (BackendStatus backend : proxy.backends()) {
                     if (machine.reachable()
                             && backend.mode().equals("http")
                             && application.isServedBy(backend)) {
-                        counters.put(
+                        backends.put(
                                 machine.name() + "/" + proxy.processId() + "/" + backend.name(),
-                                Counts.of(backend));
+                                backend);
                     }
                 }
             }
         }
-        return counters;
+        return backends;
     }
 }

@@ -3,6 +3,7 @@ package io.aplomb.platform.job;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.platform.job.proto.JobProto;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -14,8 +15,23 @@ import java.util.Optional;
  * @param handledMs all due times up to this one have had their run, or were missed
  * @param missedMs the first of the due times that were last missed, or 0
  * @param run the latest run
+ * @param failedRuns the number of consecutive runs that have failed
+ * @param lastingFailure the last failure, once the job counts as failing and until a run succeeds
  */
-public record JobState(String id, String basis, long handledMs, long missedMs, Run run) {
+public record JobState(
+        String id,
+        String basis,
+        long handledMs,
+        long missedMs,
+        Run run,
+        int failedRuns,
+        String lastingFailure) {
+    /** Fewer failures of a frequent job are made up for by its next run. */
+    private static final int LASTING_RUNS = 3;
+
+    /** With so long between two runs, one failure lasts. */
+    private static final long RARE_MS = 60 * 60_000;
+
     /** The delay up to which a run still starts. It outlasts a failover and a reboot. */
     private static final long MAX_DELAY_MS = 10 * 60_000;
 
@@ -25,27 +41,52 @@ public record JobState(String id, String basis, long handledMs, long missedMs, R
      * @param startMs 0 if the job has never run
      * @param failure how it has failed, or an empty text
      */
-    public record Run(long startMs, String machine, boolean running, String failure) {}
+    public record Run(long startMs, String machine, boolean running, String failure) {
+        /** Returns its failure as a sentence. */
+        public String failureText() {
+            return "the run of %s %s".formatted(Instant.ofEpochMilli(startMs), failure);
+        }
+    }
 
     /** Returns the state of a job that has never been scheduled. */
     public static JobState initial(String id) {
-        return new JobState(id, "", 0, 0, new Run(0, "", false, ""));
+        return new JobState(id, "", 0, 0, new Run(0, "", false, ""), 0, "");
     }
 
     /** Returns the state after the end of the run. */
-    public JobState ended(Optional<String> failure) {
+    public JobState ended(Optional<String> failure, Schedule schedule) {
+        int failed = failure.isPresent() ? failedRuns + 1 : 0;
+        long nextMs = schedule.nextMs(run.startMs);
+        // The interval that follows is measured too, because a run can start late.
+        boolean rare = Math.max(nextMs - run.startMs, schedule.nextMs(nextMs) - nextMs) >= RARE_MS;
+        boolean lasts = rare || failed >= LASTING_RUNS || !lastingFailure.isEmpty();
+        Run ended = new Run(run.startMs, run.machine, false, failure.orElse(""));
         return new JobState(
                 id,
                 basis,
                 handledMs,
                 missedMs,
-                new Run(run.startMs, run.machine, false, failure.orElse("")));
+                ended,
+                failed,
+                failure.isPresent() && lasts ? ended.failureText() : "");
+    }
+
+    /** Returns the part that a cluster can store before its version 5. */
+    public JobState inFirstFormat() {
+        return new JobState(id, basis, handledMs, missedMs, run, 0, "");
     }
 
     /** Returns the state at a time. If it has another run, the machine must start that. */
     public JobState at(long nowMs, Schedule schedule, String currentBasis, String machine) {
         if (!basis.equals(currentBasis)) {
-            return new JobState(id, currentBasis, Math.max(nowMs, handledMs), missedMs, run);
+            return new JobState(
+                    id,
+                    currentBasis,
+                    Math.max(nowMs, handledMs),
+                    missedMs,
+                    run,
+                    failedRuns,
+                    lastingFailure);
         }
         long dueMs = schedule.nextMs(handledMs);
         if (dueMs > nowMs) {
@@ -59,7 +100,9 @@ public record JobState(String id, String basis, long handledMs, long missedMs, R
                 basis,
                 nowMs,
                 misses ? dueMs : missedMs,
-                starts ? new Run(nowMs, machine, true, "") : run);
+                starts ? new Run(nowMs, machine, true, "") : run,
+                failedRuns,
+                lastingFailure);
     }
 
     /** Returns the stored form. */
@@ -69,6 +112,8 @@ public record JobState(String id, String basis, long handledMs, long missedMs, R
                 .setBasis(basis)
                 .setHandledMs(handledMs)
                 .setMissedMs(missedMs)
+                .setFailedRuns(failedRuns)
+                .setLastingFailure(lastingFailure)
                 .setRun(
                         JobProto.JobState.Run.newBuilder()
                                 .setStartMs(run.startMs)
@@ -93,11 +138,9 @@ public record JobState(String id, String basis, long handledMs, long missedMs, R
                     it.getBasis(),
                     it.getHandledMs(),
                     it.getMissedMs(),
-                    new Run(
-                            run.getStartMs(),
-                            run.getMachine(),
-                            run.getRunning(),
-                            run.getFailure()));
+                    new Run(run.getStartMs(), run.getMachine(), run.getRunning(), run.getFailure()),
+                    it.getFailedRuns(),
+                    it.getLastingFailure());
         } catch (InvalidProtocolBufferException damaged) {
             throw new IllegalArgumentException("not the state of a job", damaged);
         }

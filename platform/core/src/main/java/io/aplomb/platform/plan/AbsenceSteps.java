@@ -95,6 +95,7 @@ record AbsenceSteps(Draft draft) {
                     true;
             case Step.Change _,
                     Step.GenerateSecret _,
+                    Step.TestRecipient _,
                     Step.Adopt _,
                     Step.CreateAccount _,
                     Step.RunBuild _,

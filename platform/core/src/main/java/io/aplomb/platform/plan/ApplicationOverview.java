@@ -92,14 +92,13 @@ public record ApplicationOverview(
 
     private static ServedWorker served(Background resource, List<JobState> jobs) {
         List<String> machines = resource.definition().machines();
+        Optional<JobState> job =
+                jobs.stream().filter(each -> each.id().equals(resource.id())).findFirst();
         return new ServedWorker(
                 resource.id(),
                 machines.size() == 1 ? machines.getFirst() : "",
                 resource.isJob(),
-                jobs.stream()
-                        .anyMatch(
-                                job ->
-                                        job.id().equals(resource.id())
-                                                && !job.run().failure().isEmpty()));
+                job.filter(it -> !it.run().failure().isEmpty()).isPresent(),
+                job.map(JobState::lastingFailure).orElse(""));
     }
 }

@@ -107,6 +107,9 @@ final class Planner {
         DeploymentSteps deployment = new DeploymentSteps(draft);
         RebuildSteps rebuild = new RebuildSteps(draft);
         secrets(rebuild.begin());
+        if (!inLab) {
+            new AlertSteps(draft).testRecipients();
+        }
         accounts();
         files.accessLogs();
         draft.upload(artifact -> !artifact.isForBackup());
@@ -145,7 +148,7 @@ final class Planner {
         }
         rebuild.lateFiles();
         deployment.others();
-        alerts();
+        new AlertSteps(draft).define();
         if (isShared()) {
             performAll(operations.siteService(desired.resources()));
         }
@@ -251,18 +254,6 @@ final class Planner {
         } else {
             Definition.find(observed.cib(), Desired.ADDRESS)
                     .ifPresent(known -> draft.changes.add(new Step.Delete("the address", known)));
-        }
-    }
-
-    private void alerts() {
-        desired.alerts().forEach(each -> draft.define("the alert " + each.id(), each));
-        for (String id : Definition.alerts(observed.cib())) {
-            if (desired.alerts().stream().noneMatch(each -> each.id().equals(id))) {
-                draft.changes.add(
-                        new Step.Delete(
-                                "the alert " + id,
-                                Definition.find(observed.cib(), id).orElseThrow()));
-            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.platform.plan;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Build;
@@ -150,6 +151,17 @@ public sealed interface Step {
         @Override
         public String description() {
             return "generate the secret " + name;
+        }
+    }
+
+    /**
+     * Sends a test to a recipient of alerts that is not configured yet, and fails unless it is
+     * accepted.
+     */
+    record TestRecipient(Recipient recipient) implements Step {
+        @Override
+        public String description() {
+            return "send a test alert to " + recipient.label();
         }
     }
 

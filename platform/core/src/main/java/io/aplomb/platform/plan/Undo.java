@@ -74,6 +74,7 @@ public sealed interface Undo {
                     Step.Defer _,
                     Step.AwaitDatabase _,
                     Step.CheckFiles _,
+                    Step.TestRecipient _,
                     Step.Watch _,
                     Step.CompareErrors _ ->
                     new Unnecessary();

@@ -22,6 +22,9 @@ public final class DiskForecast {
     /** Well above the warning's, so that a varying rate does not repeat the alert. */
     private static final long SAFE_HOURS = 14 * 24;
 
+    /** The present rate is that of these samples, which span 80 minutes. */
+    private static final int RECENT_SAMPLES = 9;
+
     private final List<Sample> samples = new ArrayList<>();
 
     private record Sample(long atMs, long freeBytes) {}
@@ -47,11 +50,24 @@ public final class DiskForecast {
         return hoursLeft().filter(hours -> hours > SAFE_HOURS).isPresent();
     }
 
+    /** Returns the hours that are left at the present rate, once that is known. */
+    Optional<Long> presentHours() {
+        return samples.size() < RECENT_SAMPLES
+                ? Optional.empty()
+                : Optional.of(
+                        hoursLeft(
+                                samples.subList(samples.size() - RECENT_SAMPLES, samples.size())));
+    }
+
     private Optional<Long> hoursLeft() {
+        return samples.size() < PARTS
+                        || samples.getLast().atMs - samples.getFirst().atMs < MIN_PERIOD_MS
+                ? Optional.empty()
+                : Optional.of(hoursLeft(samples));
+    }
+
+    private static long hoursLeft(List<Sample> samples) {
         int size = samples.size() / PARTS;
-        if (size == 0 || samples.getLast().atMs - samples.getFirst().atMs < MIN_PERIOD_MS) {
-            return Optional.empty();
-        }
         long[] least = new long[PARTS];
         int first = samples.size() - PARTS * size;
         Arrays.setAll(
@@ -65,11 +81,8 @@ public final class DiskForecast {
         double partHours =
                 (double) (samples.get(first + size).atMs - samples.get(first).atMs) / HOUR_MS;
         if (samples.getLast().freeBytes == 0) {
-            return Optional.of(0L);
+            return 0;
         }
-        return Optional.of(
-                declineBytes <= 0
-                        ? Long.MAX_VALUE
-                        : Math.round(partHours * least[2] / declineBytes));
+        return declineBytes <= 0 ? Long.MAX_VALUE : Math.round(partHours * least[2] / declineBytes);
     }
 }

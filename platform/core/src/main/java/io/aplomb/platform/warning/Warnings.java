@@ -8,6 +8,7 @@ import io.aplomb.api.verdict.ProblemKind;
 import io.aplomb.platform.warning.proto.WarningsProto;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,6 +28,12 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
 
     private static final String CERTIFICATE = "certificate-expiring";
     private static final String DISK = "disk-filling";
+    private static final String DISK_ALARM = "disk-full-soon";
+    private static final long ALARM_HOURS = 24;
+
+    /** Well above the alarm's, so that a varying rate does not repeat it. */
+    private static final long ALARM_END_HOURS = 72;
+
     private static final String UNMEASURED = "disk-unmeasured";
     private static final String REDUNDANCY = "redundancy-reduced";
 
@@ -85,15 +92,46 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
     /** Returns the state after a measurement of a file system. */
     public Warnings withDisk(String mountPoint, DiskForecast forecast) {
         Warnings measured = with(UNMEASURED, mountPoint, Optional.empty());
-        Optional<String> text =
-                forecast.warningHours()
-                        .map(
-                                hours ->
-                                        "%1$s will be full in about %2$d hours; to see what grows, run: du -xh --max-depth=3 %1$s"
-                                                .formatted(mountPoint, hours));
+        Optional<Long> present = forecast.presentHours();
+        if (present.filter(hours -> hours <= ALARM_HOURS).isPresent()) {
+            return measured.with(
+                    DISK_ALARM, mountPoint, present.map(hours -> diskText(mountPoint, hours)));
+        }
+        if (present.filter(hours -> hours > ALARM_END_HOURS).isPresent()) {
+            measured = measured.with(DISK_ALARM, mountPoint, Optional.empty());
+        }
+        if (measured.diskAlarms().stream().anyMatch(alarm -> alarm.subject.equals(mountPoint))) {
+            return measured;
+        }
+        Optional<String> text = forecast.warningHours().map(hours -> diskText(mountPoint, hours));
         return text.isPresent() || forecast.isSafe()
                 ? measured.with(DISK, mountPoint, text)
                 : measured;
+    }
+
+    private static String diskText(String mountPoint, long hours) {
+        return "%1$s will be full in about %2$d hours; to see what grows, run: du -xh --max-depth=3 %1$s"
+                .formatted(mountPoint, hours);
+    }
+
+    /** Returns the state without the alarms of the file systems that are no longer mounted. */
+    public Warnings withMounted(Collection<String> mountPoints) {
+        return new Warnings(
+                raised.stream()
+                        .filter(
+                                each ->
+                                        !each.kind.equals(DISK_ALARM)
+                                                || mountPoints.contains(each.subject))
+                        .toList(),
+                reducedSinceMs);
+    }
+
+    /**
+     * Returns the warnings that are urgent: each is a problem of the status, and its end is
+     * alerted.
+     */
+    public List<Warning> diskAlarms() {
+        return raised.stream().filter(each -> each.kind.equals(DISK_ALARM)).toList();
     }
 
     private Warnings with(String kind, String subject, Optional<String> text) {

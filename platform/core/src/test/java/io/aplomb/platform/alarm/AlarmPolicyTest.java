@@ -2,15 +2,19 @@ package io.aplomb.platform.alarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
+import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.api.platform.ServiceOverview.ServedWorker;
+import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.api.verdict.PlatformVerdict;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,8 +54,8 @@ class AlarmPolicyTest {
 
     @Test
     void worker_thatStaysDown_isAnAlarm_andHasALineInTheStatus() {
-        platform.workers.add(new ServedWorker("web.worker-mail.b", "b", false, false));
-        platform.workers.add(new ServedWorker("web.job-clean", "", true, true));
+        platform.workers.add(new ServedWorker("web.worker-mail.b", "b", false, false, ""));
+        platform.workers.add(new ServedWorker("web.job-clean", "", true, true, ""));
         platform.failedResources.add("web.worker-mail.b@b");
         assertThat(run(20, 1, 0)).as("one failure").isEmpty();
         assertThat(PlatformVerdict.of(platform.snapshot()).parts())
@@ -321,5 +325,114 @@ class AlarmPolicyTest {
 
     private boolean serves() {
         return policy.next(stored, platform.snapshot(), database).serves();
+    }
+
+    /** Returns the problems that any machine's status shows. */
+    private List<String> status() {
+        PlatformSnapshot now = platform.snapshot();
+        ClusterOverview cluster = Objects.requireNonNull(now.cluster());
+        ClusterOverview measured =
+                cluster.withService(
+                        Objects.requireNonNull(cluster.service()).withFaults(stored.faults()));
+        return PlatformVerdict.of(
+                        new PlatformSnapshot(
+                                now.atMs(), now.name(), now.self(), measured, now.machines()))
+                .problems()
+                .stream()
+                .map(PlatformProblem::text)
+                .toList();
+    }
+
+    /** Lets an instance fail, be restarted, and fail its health check, again and again. */
+    private List<String> crashLoop(Runnable eachRound) {
+        List<String> messages = new ArrayList<>();
+        platform.serverStates.put("b", "DOWN");
+        for (int crash = 0; crash < 8; crash++) {
+            platform.failedResources.add("web-b-80@b");
+            messages.addAll(run(15, eachRound));
+            platform.failedResources.clear();
+            messages.addAll(run(crash == 4 ? 90 : 5, eachRound));
+        }
+        platform.serverStates.clear();
+        return messages;
+    }
+
+    @Test
+    void crashLoop_isOneAlarmAndOneRecovery() {
+        assertThat(crashLoop(() -> {})).containsExactly("instance-failed");
+        assertThat(stored.alarms().getLast().text()).endsWith("run: aplomb app logs web");
+        assertThat(stored.inFirstFormat()).isEqualTo(Alarms.NONE);
+        assertThat(run(600, 10, 0)).containsExactly("instance-stable");
+    }
+
+    @Test
+    void crashLoop_duringARelease_isAnAlarmOnlyIfClientsAreHarmed_orItOutlastsTheRelease() {
+        assertThat(crashLoop(() -> policy.commandRuns("apply"))).isEmpty();
+        assertThat(run(600, 10, 0)).isEmpty();
+
+        platform.setServers("DOWN");
+        assertThat(run(20, () -> policy.commandRuns("apply"))).containsExactly("application-down");
+        platform.setServers("UP");
+        platform.failedResources.add("web-b-80@b");
+        assertThat(run(60, 10, 0)).containsExactly("application-up", "instance-failed");
+    }
+
+    @Test
+    void jobThatKeepsFailing_isAProblemWithOneAlarm_untilItSucceeds() {
+        platform.workers.add(new ServedWorker("web.job-clean", "", true, false, "status 3"));
+        assertThat(run(600, 1, 0)).containsExactly("job-failing");
+        assertThat(status()).containsExactly("web.job-clean of web is failing: status 3");
+
+        platform.workers.set(0, new ServedWorker("web.job-clean", "", true, false, ""));
+        assertThat(status()).isEmpty();
+        assertThat(run(600, 1, 0)).containsExactly("job-works");
+    }
+
+    @Test
+    void pageThatAlwaysFails_isAProblemWithOneAlarm_acrossLeaders_untilItWorks() {
+        assertThat(run(55, () -> platform.cartFailures++)).isEmpty();
+        assertThat(run(15, () -> platform.cartFailures++)).containsExactly("page-failing");
+        policy = new AlarmPolicy();
+        assertThat(run(600, 10, 0)).isEmpty();
+        assertThat(status())
+                .containsExactly(
+                        "The page GET /cart of web has worked before, and now always fails");
+
+        platform.cartFailures = 0;
+        assertThat(run(600, 10, 0)).containsExactly("page-works");
+        assertThat(status()).isEmpty();
+    }
+
+    @Test
+    void pageThatHasFailedInAnOutage_orOnlySometimes_isNoProblem() {
+        platform.setServers("DOWN");
+        assertThat(run(600, () -> platform.cartFailures++)).containsExactly("application-down");
+        platform.setServers("UP");
+        assertThat(run(600, 10, 0)).containsExactly("application-up");
+        assertThat(run(600, () -> platform.cartFailures = (platform.cartFailures + 1) % 8))
+                .isEmpty();
+    }
+
+    private List<String> runSlowly(int seconds, int good, int slow) {
+        return run(
+                seconds,
+                () -> {
+                    platform.good += good;
+                    platform.slowed += slow;
+                });
+    }
+
+    @Test
+    void slowPages_areAProblemWithOneAlarm_unlessTheyAreFewOrBrief() {
+        assertThat(runSlowly(15, 10, 10)).isEmpty();
+        assertThat(runSlowly(600, 100, 2)).isEmpty();
+
+        assertThat(runSlowly(20, 100, 5)).containsExactly("pages-slow");
+        policy = new AlarmPolicy();
+        assertThat(runSlowly(600, 100, 5)).isEmpty();
+        assertThat(status()).containsExactly("Pages of web that were prompt now take over 2.5 s");
+
+        assertThat(runSlowly(600, 100, 0)).containsExactly("pages-prompt");
+        assertThat(status()).isEmpty();
     }
 }

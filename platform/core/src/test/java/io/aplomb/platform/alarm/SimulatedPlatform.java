@@ -67,6 +67,10 @@ final class SimulatedPlatform {
     long abandoned;
     long waiting;
     long webSockets;
+    long slowed;
+
+    /** The failures in a row of a page that has worked. */
+    long cartFailures;
 
     /** Requests that the balancer has refused, and those whose failure it has explained. */
     long refused;
@@ -246,7 +250,16 @@ final class SimulatedPlatform {
                         : none;
         Outcomes outcomes =
                 active && classifies
-                        ? new Outcomes(good + webSockets, errors + abandoned, waiting)
+                        ? new Outcomes(
+                                good + webSockets,
+                                errors + abandoned,
+                                waiting,
+                                slowed,
+                                cartFailures == 0
+                                        ? List.of()
+                                        : List.of(
+                                                new ProxyStatus.FailingPage(
+                                                        "GET /cart", cartFailures)))
                         : null;
         return new ProxyStatus(
                 1,

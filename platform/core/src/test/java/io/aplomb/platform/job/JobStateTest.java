@@ -24,7 +24,7 @@ class JobStateTest {
 
     @Test
     void dueTime_getsOneRun_whicheverMachineAsks() {
-        JobState ended = RUNNING.ended(Optional.of("was interrupted"));
+        JobState ended = RUNNING.ended(Optional.of("was interrupted"), HOURLY);
         assertThat(at(IDLE, HOUR_MS - 1, "a")).isEqualTo(IDLE);
         assertThat(RUNNING.run()).isEqualTo(new JobState.Run(HOUR_MS, "a", true, ""));
         assertThat(RUNNING.missedMs()).isZero();
@@ -47,17 +47,37 @@ class JobStateTest {
         assertThat(next.missedMs()).isEqualTo(misses ? HOUR_MS : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"* * * * *, 3", "0 * * * *, 1"})
+    void failure_lasts_afterThreeRunsOrWithARareSchedule_untilASuccess(String times, int runs) {
+        Schedule schedule = new Schedule(times, ZoneOffset.UTC);
+        JobState state = IDLE;
+        for (int run = 0; run < runs; run++) {
+            assertThat(state.lastingFailure()).isEmpty();
+            state =
+                    state.at(schedule.nextMs(state.handledMs()), schedule, "basis", "a")
+                            .ended(Optional.of("failed"), schedule);
+        }
+        state = state.at(schedule.nextMs(state.handledMs()), schedule, "basis", "a");
+
+        assertThat(state.lastingFailure()).matches("the run of .* failed");
+        assertThat(state.ended(Optional.empty(), schedule).lastingFailure()).isEmpty();
+    }
+
     @Test
     void otherTicket_makesNoPastTimeDue() {
         assertThat(IDLE.at(5 * HOUR_MS, HOURLY, "other", "a"))
-                .isEqualTo(new JobState("job", "other", 5 * HOUR_MS, 0, IDLE.run()));
+                .isEqualTo(new JobState("job", "other", 5 * HOUR_MS, 0, IDLE.run(), 0, ""));
     }
 
     @Test
     void state_keepsItsRecordedBytes() throws IOException {
         RecordedBytes.assertMessagesPinned(
                 "platform/core/src/test/resources/io/aplomb/platform/job/job.hex",
-                List.of(at(RUNNING, 2 * HOUR_MS, "a"), RUNNING.ended(Optional.of("failed"))),
+                List.of(
+                        at(RUNNING, 2 * HOUR_MS, "a"),
+                        RUNNING.ended(Optional.of("failed"), HOURLY).inFirstFormat(),
+                        RUNNING.ended(Optional.of("failed"), HOURLY)),
                 each -> each.encode().toByteArray(),
                 bytes -> JobState.decode(ByteString.copyFrom(bytes)));
     }

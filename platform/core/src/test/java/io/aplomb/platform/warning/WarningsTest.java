@@ -48,12 +48,31 @@ class WarningsTest {
     }
 
     @Test
-    void disk_thatFillsSteadily_isAnnouncedOnce_threeDaysAhead() {
+    void disk_thatFillsSteadily_isAnnouncedThreeDaysAhead_andHasAnAlarmOneDayAhead() {
         assertThat(watchDisk(nowMs -> 80 * GIB - nowMs * 10 * GIB / DAY_MS))
-                .singleElement()
-                .extracting(Warnings.Warning::text)
-                .asString()
-                .contains("/srv will be full in about 72 hours", "du -xh");
+                .map(each -> each.kind() + ": " + each.text().replaceAll(";.*(du -xh).*", "; $1"))
+                .containsExactly(
+                        "disk-filling: /srv will be full in about 72 hours; du -xh",
+                        "disk-full-soon: /srv will be full in about 24 hours; du -xh");
+    }
+
+    @Test
+    void disk_thatSuddenlyFills_hasAnAlarm_untilThatStopsOrItIsUnmounted() {
+        DiskForecast forecast = new DiskForecast();
+        Warnings warnings = Warnings.NONE;
+        for (long nowMs = 0; nowMs <= DAY_MS + 4 * HOUR_MS; nowMs += 120_000) {
+            long growingMs = Math.clamp(nowMs - DAY_MS, 0, 2 * HOUR_MS);
+            forecast.add(nowMs, 80 * GIB - growingMs * 10 * GIB / HOUR_MS);
+            warnings = warnings.withDisk("/srv", forecast);
+            if (nowMs == DAY_MS + 90 * 60_000) {
+                assertThat(warnings.withMounted(Set.of("/srv")).diskAlarms()).hasSize(1);
+                assertThat(warnings.withDisk("/srv", new DiskForecast()))
+                        .as("after a restart")
+                        .isEqualTo(warnings);
+                assertThat(warnings.withMounted(Set.of("/"))).isEqualTo(Warnings.NONE);
+            }
+        }
+        assertThat(warnings).isEqualTo(Warnings.NONE);
     }
 
     @Test

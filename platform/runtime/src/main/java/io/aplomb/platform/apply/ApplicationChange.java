@@ -142,8 +142,14 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
                         out);
         Observed observed = new Observer(cluster).observeAll(desired);
         Plan plan = new ApplicationPlanner(name, desired, observed).release();
-        changes.run(observed, List.of(), steps(plan), false);
-        finish(desired, observed, plan, Origin.of(next, application, commit));
+        List<Step> steps = steps(plan);
+        new ReleaseNotice(cluster, author, Map.of(name, commit))
+                .around(
+                        steps,
+                        () -> {
+                            changes.run(observed, List.of(), steps, false);
+                            finish(desired, observed, plan, Origin.of(next, application, commit));
+                        });
         cluster.local().update(RunValue.REVISIONS, known -> known.with(next));
         new OtherSite(cluster, out).record(known -> known.released(next, name, commit));
         changes.prune(observed);
@@ -193,15 +199,25 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         Observed observed = new Observer(cluster).observeAll(desired);
         Plan plan = new ApplicationPlanner(name, desired, observed).rollback();
         StepRunner runner = new Changes(cluster, archives, desired, OPTIONS, out).runner(true);
-        for (Step step : steps(plan)) {
-            out.accept(step.description());
-            if (step instanceof Step.Replace replace) {
-                new Rollout(cluster, name, out).replace(replace);
-            } else {
-                runner.run(step);
-            }
+        List<Step> steps = steps(plan);
+        new ReleaseNotice(cluster, cluster.author(), Map.of(name, origin.commit()))
+                .around(
+                        Health.isActive(observed.snapshot()) ? steps : List.of(),
+                        () -> {
+                            for (Step step : steps) {
+                                runBack(step, runner);
+                            }
+                            finish(desired, observed, plan, origin.by(cluster.author()));
+                        });
+    }
+
+    private void runBack(Step step, StepRunner runner) throws IOException, InterruptedException {
+        out.accept(step.description());
+        if (step instanceof Step.Replace replace) {
+            new Rollout(cluster, name, out).replace(replace);
+        } else {
+            runner.run(step);
         }
-        finish(desired, observed, plan, origin.by(cluster.author()));
     }
 
     /** This machine may have joined since then. */

@@ -201,8 +201,7 @@ public final class Applier {
                         .isPresent()) {
             new NetworkChange(cluster).verify(wanted, !membership.isEmpty());
         }
-        changes.run(observed, membership, plan.changes(), rebuild.isPresent());
-        finish(observed, plan, revision);
+        change(observed, plan, revision, standby);
         if (desired.platform().link().isPresent() && !plan.isPartial()) {
             List<String> names =
                     Stream.concat(
@@ -221,6 +220,18 @@ public final class Applier {
                                             Map.of()));
         }
         report(plan, observed.machines().size() == Changes.present(observed).size());
+    }
+
+    /** Runs the changes. Only the active site reports a release. */
+    private void change(Observed observed, Plan plan, Revision revision, boolean standby)
+            throws IOException, InterruptedException {
+        new ReleaseNotice(cluster, revision.author(), commits)
+                .around(
+                        standby ? List.of() : plan.changes(),
+                        () -> {
+                            changes.run(observed, membership, plan.changes(), rebuild.isPresent());
+                            finish(observed, plan, revision);
+                        });
     }
 
     /** Makes the new state the one to which the next rollback returns. */

@@ -29,6 +29,23 @@ record Changes(
         Desired desired,
         Applier.Options options,
         Consumer<String> out) {
+    /** The failure of a step, with the state in which the run has left the platform. */
+    static final class Failure extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final String summary;
+
+        private Failure(String reason, String outcome, IOException cause) {
+            super(reason + "\n" + outcome, cause);
+            summary = reason.lines().findFirst().orElse("") + "\n" + outcome;
+        }
+
+        /** Returns the message without an application's output, which may be confidential. */
+        String summary() {
+            return summary;
+        }
+    }
+
     StepRunner runner(boolean undoing) {
         return new StepRunner(
                 cluster,
@@ -90,7 +107,7 @@ record Changes(
                     reversible && options.rollBack()
                             ? rollBack(before, steps.get(begun - 1))
                             : withoutRollback(rebuilding);
-            throw new IOException(reason + "\n" + outcome, failed);
+            throw new Failure(reason, outcome, failed);
         }
     }
 

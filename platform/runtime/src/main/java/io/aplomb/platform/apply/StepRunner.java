@@ -1,6 +1,8 @@
 package io.aplomb.platform.apply;
 
+import io.aplomb.cluster.alert.Recipient;
 import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.ClusterChange;
@@ -88,6 +90,7 @@ record StepRunner(
             case Step.GenerateSecret it ->
                     cluster.change(
                             new ClusterChange.SetSecret(it.name(), Optional.of(randomText())));
+            case Step.TestRecipient it -> test(it.recipient());
             case Step.AwaitDatabase _ ->
                     cluster.await(DATABASE_LIMIT, () -> Health.databaseProblem(cluster.snapshot()));
             case Step.CheckFiles it ->
@@ -117,6 +120,18 @@ record StepRunner(
             case Step.Start it -> instances.start(it.instance());
             case Step.Replace it -> instances.replace(it.instance());
             case Step.Retire it -> instances.retire(it.instance());
+        }
+    }
+
+    private void test(Recipient recipient) throws IOException {
+        Optional<String> failure = cluster.local().alerts().test(recipient);
+        if (failure.isPresent()) {
+            StringBuilder text =
+                    new StringBuilder(failure.get() + "\n  check 'alerts' in the platform file");
+            for (String secret : SecretReferences.in(recipient.value() + recipient.options())) {
+                text.append("\n  to correct the secret: aplomb secret set ").append(secret);
+            }
+            throw new IOException(text.toString());
         }
     }
 

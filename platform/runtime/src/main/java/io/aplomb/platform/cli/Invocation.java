@@ -49,10 +49,16 @@ public record Invocation(
     /** The commands of pcs that the status advises, which must work where the status does. */
     private static final Map<String, Set<String>> ADVISED =
             Map.of(
-                    "pcs", Set.of("status"),
-                    "cluster", Set.of("start"),
-                    "node", Set.of("unstandby", "unmaintenance"),
-                    "resource", Set.of("cleanup", "enable", "manage"));
+                    "pcs",
+                    Set.of("status"),
+                    "alert",
+                    Set.of("test"),
+                    "cluster",
+                    Set.of("start"),
+                    "node",
+                    Set.of("unstandby", "unmaintenance"),
+                    "resource",
+                    Set.of("cleanup", "enable", "manage"));
 
     private static final String END_OF_OPTIONS = "--";
 
@@ -75,7 +81,7 @@ public record Invocation(
         // Without an operand, a command of pcs can mean this node. With -f, it acts on a local
         // file.
         boolean hasOperand = line.size() > 2 && !line.get(2).startsWith("-");
-        return (hasOperand || line.getFirst().equals("pcs"))
+        return (hasOperand || Set.of("pcs", "alert").contains(line.getFirst()))
                 && line.stream().noneMatch(word -> word.startsWith("-f"));
     }
 

@@ -4,6 +4,7 @@ import io.aplomb.cluster.agent.AgentCall;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.BatchProgram;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.controller.RouteTable;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
@@ -29,7 +30,9 @@ import java.util.function.Supplier;
  */
 final class JobRunner {
     static final ValueType<JobState> TYPE =
-            ValueType.of("job", JobState::encode, JobState::decode).withEvents(JobRunner::alerts);
+            ValueType.<JobState>of("job", job -> job.inFirstFormat().encode(), JobState::decode)
+                    .withFormat(ClusterVersion.MORE_ALARMS, JobState::encode)
+                    .withEvents(JobRunner::alerts);
 
     /**
      * The pause during a run, which an earlier daemon may have started, and while the resource
@@ -65,13 +68,9 @@ final class JobRunner {
 
     private static void alerts(JobState before, JobState after, ValueEvents events) {
         JobState.Run run = after.run();
-        if (!run.equals(before.run()) && !run.failure().isEmpty()) {
-            events.alert(
-                    after.id(),
-                    run.machine(),
-                    "job-failed",
-                    "the run of %s %s"
-                            .formatted(Instant.ofEpochMilli(run.startMs()), run.failure()));
+        // Failures that are counted raise an alarm if they last.
+        if (!run.equals(before.run()) && !run.failure().isEmpty() && after.failedRuns() == 0) {
+            events.alert(after.id(), run.machine(), "job-failed", run.failureText());
         }
         if (after.missedMs() != before.missedMs()) {
             events.alert(
@@ -103,10 +102,10 @@ final class JobRunner {
         if (known.run().running() && (own ? !program.isRunning() : hasResource(node))) {
             program.stop();
             pauseMs = 0;
-            boolean _ =
-                    value.compareAndSet(
-                            base,
-                            known.ended(own ? program.failure() : Optional.of("was interrupted")));
+            JobState ended =
+                    known.ended(own ? program.failure() : Optional.of("was interrupted"), schedule);
+            boolean counts = base.clusterVersion().number() >= ClusterVersion.MORE_ALARMS;
+            boolean _ = value.compareAndSet(base, counts ? ended : ended.inFirstFormat());
         } else if (!finishing && hasResource(node)) {
             advance(value, base, known);
         }

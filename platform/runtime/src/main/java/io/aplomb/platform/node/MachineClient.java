@@ -181,6 +181,11 @@ public record MachineClient(Transport transport, String machine) {
         return new NetworkClient(transport, machine);
     }
 
+    /** Returns the client for tests and notices. */
+    public AlertClient alerts() {
+        return new AlertClient(transport, machine);
+    }
+
     /** Returns the client for {@code aplomb maintain}. */
     public MaintenanceClient maintenance() {
         return new MaintenanceClient(transport, machine);

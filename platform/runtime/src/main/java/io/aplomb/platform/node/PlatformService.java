@@ -62,6 +62,7 @@ public final class PlatformService implements DaemonService {
                 .on(MachineClient.CONNECTIONS, TcpTable::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);
         releases.addUploadHandlers(operations);
+        new AlertRequests(journal).addTo(operations);
         addDrillHandlers(operations, journal);
     }
 

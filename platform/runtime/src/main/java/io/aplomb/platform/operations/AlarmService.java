@@ -9,6 +9,7 @@ import io.aplomb.api.platform.ServiceOverview.FaultKind;
 import io.aplomb.api.platform.ServiceOverview.MeasuredFault;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ValueEvents;
@@ -31,6 +32,8 @@ import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.node.StatusService;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.Run;
+import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -53,7 +56,10 @@ import org.slf4j.LoggerFactory;
 public final class AlarmService implements DaemonService {
     private static final Logger LOG = LoggerFactory.getLogger(AlarmService.class);
     private static final ValueType<Alarms> TYPE =
-            ValueType.of("alarms", Alarms::encode, Alarms::decode).withEvents(AlarmService::events);
+            ValueType.<Alarms>of(
+                            "alarms", alarms -> alarms.inFirstFormat().encode(), Alarms::decode)
+                    .withFormat(ClusterVersion.MORE_ALARMS, Alarms::encode)
+                    .withEvents(AlarmService::events);
     private static final String NAME = "platform";
 
     /** Longer than the primary's own limit for the check, and shorter than a round. */
@@ -86,6 +92,7 @@ public final class AlarmService implements DaemonService {
     private long roundStartMs;
     private boolean lacksQuorum;
     private int databaseTurn;
+    private Optional<Run> lastRun = Optional.empty();
 
     /** The overview of one state. An idle cluster keeps its state for many snapshots. */
     private record Described(ClusterState state, ServiceOverview service) {}
@@ -98,6 +105,13 @@ public final class AlarmService implements DaemonService {
 
     static Alarms read(ClusterState state) {
         return TYPE.read(state, NAME).orElse(Alarms.NONE);
+    }
+
+    /**
+     * Returns false until every member has been upgraded. Until then, the cluster reports crashes.
+     */
+    static boolean hasAllAlarms(ClusterState state) {
+        return state.clusterVersion().number() >= ClusterVersion.MORE_ALARMS;
     }
 
     @Override
@@ -220,6 +234,10 @@ public final class AlarmService implements DaemonService {
         } else if (roundStartMs - anyJoinedMs < JUST_JOINED_MS) {
             policy.joined(AlarmPolicy.Join.OTHER_NODE);
         }
+        // A command that has died no longer renews its lock.
+        Optional<Run> run = PlatformService.read(node.state(), RunValue.LOCK);
+        run.filter(_ -> !run.equals(lastRun)).map(Run::command).ifPresent(policy::commandRuns);
+        lastRun = run;
         Alarms known = read(node.state());
         AlarmPolicy.Decision decision =
                 policy.next(
@@ -230,8 +248,10 @@ public final class AlarmService implements DaemonService {
                     SecretSource.of(node::state, daemon.state()),
                     SystemClock.nowMs());
         }
-        if (!decision.alarms().equals(known) && leads(node, node.state())) {
-            commit(node, known, decision.alarms());
+        Alarms next =
+                hasAllAlarms(node.state()) ? decision.alarms() : decision.alarms().inFirstFormat();
+        if (!next.equals(known) && leads(node, node.state())) {
+            commit(node, known, next);
         }
     }
 

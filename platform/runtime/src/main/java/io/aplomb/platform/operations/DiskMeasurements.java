@@ -40,6 +40,7 @@ final class DiskMeasurements {
             }
         }
         forecasts.keySet().retainAll(points.values());
+        changes.add(known -> known.withMounted(points.values()));
         return changes;
     }
 }

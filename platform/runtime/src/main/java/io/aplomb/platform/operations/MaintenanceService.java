@@ -7,7 +7,6 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ReplicatedValue;
 import io.aplomb.cluster.node.ValueEvents;
 import io.aplomb.cluster.node.ValueType;
-import io.aplomb.cluster.notify.PlannedMaintenance;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.rpc.CallFailedException;
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The service that takes this machine's turn in a maintenance, and observes another's. Thread-safe.
  */
-public final class MaintenanceService implements DaemonService, PlannedMaintenance {
+public final class MaintenanceService implements DaemonService {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceService.class);
     private static final ValueType<Maintenance> TYPE =
             ValueType.of("maintenance", MaintenanceCodec::encode, MaintenanceCodec::decode)
@@ -63,11 +62,6 @@ public final class MaintenanceService implements DaemonService, PlannedMaintenan
     /** Returns the machine whose turn it is, if a maintenance is in progress. */
     static Optional<String> machine(ClusterState state) {
         return TYPE.read(state, NAME).filter(Maintenance::isActive).map(Maintenance::machine);
-    }
-
-    @Override
-    public Optional<String> maintainedNode(ClusterState state) {
-        return machine(state);
     }
 
     private static void events(Maintenance before, Maintenance after, ValueEvents events) {

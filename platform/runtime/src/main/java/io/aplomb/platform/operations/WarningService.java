@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,9 @@ public final class WarningService implements DaemonService {
         after.raised().stream()
                 .filter(each -> !before.raised().contains(each))
                 .forEach(each -> events.alert("platform", each.kind(), each.text()));
+        before.diskAlarms().stream()
+                .filter(each -> !after.raised().contains(each))
+                .forEach(each -> events.alert("platform", "disk-has-space", each.subject()));
     }
 
     @Override
@@ -83,7 +87,17 @@ public final class WarningService implements DaemonService {
 
     @Override
     public List<String> problems() {
-        return errors;
+        Stream<String> disks =
+                Optional.ofNullable(context)
+                        .flatMap(daemon -> daemon.node().get())
+                        .flatMap(node -> TYPE.read(node.state(), node.self()))
+                        .stream()
+                        .flatMap(known -> known.diskAlarms().stream())
+                        .map(
+                                alarm ->
+                                        "%1$s will be full within a day at its present rate; run: du -xh --max-depth=3 %1$s"
+                                                .formatted(alarm.subject()));
+        return Stream.concat(errors.stream(), disks).toList();
     }
 
     private void round(Check check) throws IOException, InterruptedException {

@@ -161,7 +161,8 @@ class PasswordRotationTest {
     void runningJob_keepsThePreviousPasswordUntilItEnds() throws Exception {
         build("mariadb");
         cluster.applications.jobs.add(
-                new JobState("web.job-clean", "", 0, 0, new JobState.Run(1, "n1", true, "")));
+                new JobState(
+                        "web.job-clean", "", 0, 0, new JobState.Run(1, "n1", true, ""), 0, ""));
 
         assertThatThrownBy(() -> rotate(false)).hasMessageContaining("is still running");
 

@@ -58,6 +58,7 @@ class TargetTest {
         "laptop, doctor --lang fr --json, SSH",
         "laptop, app run web -- ls --lab --help, SSH",
         "laptop, node unstandby n2, SSH",
+        "laptop, alert test, SSH",
         "n1, resource cleanup web, HERE",
         "laptop, status --lab, LAB",
         "laptop, status --state /srv/state, HERE",

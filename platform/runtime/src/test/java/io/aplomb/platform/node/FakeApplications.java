@@ -29,6 +29,9 @@ public final class FakeApplications {
     /** What the applications have written into their earlier releases, by machine. */
     public final Map<String, List<WrittenFiles>> written = new HashMap<>();
 
+    /** The tests and the notices that have been sent. */
+    public final List<String> alerts = new ArrayList<>();
+
     public History history = History.EMPTY;
     public final List<JobState> jobs = new ArrayList<>();
 
@@ -39,6 +42,17 @@ public final class FakeApplications {
 
     Operations operations(FakeMachine machine) {
         return new Operations()
+                .on(
+                        AlertClient.TEST,
+                        recipient -> {
+                            alerts.add("test " + recipient.value());
+                            return new MachineClient.Problem(
+                                    Optional.of("550 unknown")
+                                            .filter(_ -> recipient.value().startsWith("nobody@")));
+                        })
+                .onVoid(
+                        AlertClient.ANNOUNCE,
+                        it -> alerts.add("%s %s: %s".formatted(it.subject(), it.kind(), it.text())))
                 .onVoid(
                         ApplicationClient.START,
                         task -> {

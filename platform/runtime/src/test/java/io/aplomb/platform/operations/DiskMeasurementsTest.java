@@ -21,8 +21,8 @@ class DiskMeasurementsTest {
         DiskMeasurements watch = new DiskMeasurements();
 
         List<UnaryOperator<Warnings>> changes = watch.measure(mounts, 0);
-        assertThat(changes).hasSize(2);
-        Warnings raised = changes.getLast().apply(changes.getFirst().apply(Warnings.NONE));
+        assertThat(changes).hasSize(3);
+        Warnings raised = changes.get(1).apply(changes.getFirst().apply(Warnings.NONE));
         assertThat(raised.raised())
                 .map(warning -> warning.kind() + " " + warning.subject())
                 .containsExactly("disk-unmeasured " + hidden);

@@ -1,6 +1,8 @@
 package io.aplomb.balancer.upstream.resilience;
 
+import io.aplomb.api.platform.ProxyStatus.Outcomes;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
+import java.util.function.Supplier;
 
 /**
  * The classification of one backend's failed requests, which separates the faults of its servers
@@ -32,6 +34,7 @@ public final class RequestClassifier {
     private final long[] firstFailures = new long[PAGES];
 
     private final DominantClient dominant = new DominantClient(EARLIER_SUCCESS_MS);
+    private final PageRegressions regressions = new PageRegressions();
     private long successes;
 
     /**
@@ -64,6 +67,7 @@ public final class RequestClassifier {
     /** Records a response that is not a failure. */
     public synchronized void succeeded(Request request, long durationMs, long nowMs) {
         successes++;
+        regressions.succeeded(request.page(), durationMs >= PeerComparison.HANG_MS);
         dominant.succeeded(request.client(), nowMs);
         int slot = Math.floorMod(request.page(), PAGES);
         int credit = answeredPages[slot] == request.page() ? credits[slot] : 0;
@@ -88,6 +92,21 @@ public final class RequestClassifier {
             firstFailures[slot] = successes + 1;
         }
         return !page.explains(result) && !dominant.excuses(request.client(), nowMs);
+    }
+
+    /** Records an error of a page, whoever has caused it. The name is its method and its target. */
+    public synchronized void pageFailed(Request request, Supplier<String> name, long nowMs) {
+        regressions.failed(request.page(), name, nowMs);
+    }
+
+    /** Returns some counters, together with the pages that have become worse. */
+    public synchronized Outcomes withPages(Outcomes counts, long nowMs) {
+        return new Outcomes(
+                counts.succeeded(),
+                counts.failed(),
+                counts.hanging(),
+                regressions.slowed(),
+                regressions.failing(nowMs));
     }
 
     /** Returns the history of a request's page. */

@@ -2,8 +2,11 @@ package io.aplomb.balancer.upstream.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ProxyStatus.FailingPage;
+import io.aplomb.api.platform.ProxyStatus.Outcomes;
 import io.aplomb.balancer.upstream.resilience.PeerComparison.Result;
 import io.aplomb.balancer.upstream.resilience.RequestClassifier.Request;
+import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,5 +94,36 @@ class RequestClassifierTest {
             succeed(HOME, VISITOR, 10);
         }
         assertThat(counted(Result.HANG, i -> new Request(HOME, i, true))).isEqualTo(100);
+    }
+
+    private Outcomes pages() {
+        return classifier.withPages(new Outcomes(0, 0, 0), nowMs);
+    }
+
+    @Test
+    void failingPage_isReportedWithoutItsQuery_ifItHasWorked_untilItWorksOrIsForgotten() {
+        for (int page : List.of(HOME, HOME, OTHER_PAGE)) {
+            classifier.pageFailed(
+                    new Request(page, VISITOR, true), () -> "GET /\u001b?token=1", nowMs);
+        }
+        assertThat(pages().failingPages()).containsExactly(new FailingPage("GET /?", 2));
+        succeed(HOME, VISITOR, 10);
+        assertThat(pages().failingPages()).isEmpty();
+
+        classifier.pageFailed(new Request(HOME, VISITOR, true), () -> "GET /", nowMs);
+        nowMs += 3_600_001;
+        assertThat(pages().failingPages()).isEmpty();
+    }
+
+    @Test
+    void slowResponse_counts_onlyForAPageThatIsUsuallyPrompt() {
+        for (int i = 0; i < 100; i++) {
+            succeed(HOME, VISITOR, 10);
+            succeed(OTHER_PAGE, VISITOR, i % 10 == 0 ? 25_000 : 10);
+        }
+        assertThat(pages().slowed()).isZero();
+        succeed(HOME, VISITOR, 3_000);
+        succeed(HOME, VISITOR, 3_000);
+        assertThat(pages().slowed()).isEqualTo(2);
     }
 }

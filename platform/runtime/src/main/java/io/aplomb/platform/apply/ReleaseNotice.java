@@ -1,0 +1,82 @@
+package io.aplomb.platform.apply;
+
+import io.aplomb.platform.compile.PlatformOperation;
+import io.aplomb.platform.plan.History;
+import io.aplomb.platform.plan.Step;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The one message that tells the recipients of alerts about a release.
+ *
+ * @param author see {@link io.aplomb.platform.plan.Revision#author}
+ * @param commits the Git commits by application, where they are known
+ */
+record ReleaseNotice(Cluster cluster, String author, Map<String, String> commits) {
+    /** The steps of a release, and its entry in the history. */
+    interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** Does some work, and reports its result if its steps release an application. */
+    void around(List<Step> steps, Work work) throws IOException, InterruptedException {
+        Set<String> names = applications(steps);
+        try {
+            work.run();
+        } catch (IOException failed) {
+            String summary =
+                    failed instanceof Changes.Failure it ? it.summary() : "See: aplomb status";
+            announce(names, "release-failed", describe(names, History.EMPTY) + "\n" + summary);
+            throw failed;
+        }
+        if (!names.isEmpty()) {
+            announce(names, "released", describe(names, cluster.local().applications().history()));
+        }
+    }
+
+    private static Set<String> applications(List<Step> steps) {
+        Set<String> names = new TreeSet<>();
+        for (Step step : steps) {
+            switch (step) {
+                case Step.Start it -> names.add(it.instance().application());
+                case Step.Replace it -> names.add(it.instance().application());
+                case Step.Perform(PlatformOperation.RunRelease it) ->
+                        names.add(it.task().application());
+                default -> {}
+            }
+        }
+        return names;
+    }
+
+    private String describe(Set<String> names, History history) {
+        return names.stream()
+                        .map(
+                                name ->
+                                        (names.size() > 1 ? name + ": " : "")
+                                                + version(name, history.of(name)))
+                        .collect(Collectors.joining("; "))
+                + "; by "
+                + author.replaceFirst(":[/(].*", "");
+    }
+
+    private String version(String name, List<History.Release> releases) {
+        String commit = commits.getOrDefault(name, "");
+        return (releases.isEmpty() ? "" : "release %d, ".formatted(releases.getLast().number()))
+                + (commit.isEmpty() ? "no commit" : "commit " + commit);
+    }
+
+    private void announce(Set<String> names, String kind, String text) {
+        if (names.isEmpty()) {
+            return;
+        }
+        try {
+            cluster.local().alerts().announce(String.join(", ", names), kind, text);
+        } catch (IOException failed) {
+            cluster.report("Warning: no alert reports this release: " + failed.getMessage());
+        }
+    }
+}
