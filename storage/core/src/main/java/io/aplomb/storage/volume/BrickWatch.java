@@ -1,6 +1,7 @@
 package io.aplomb.storage.volume;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -44,6 +45,7 @@ public final class BrickWatch {
 
     private final Map<String, Long> smallestDifferences = new HashMap<>();
     private final Map<String, Long> deletedDueMs = new HashMap<>();
+    private List<String> lastSplit = List.of();
     private HealProgress heals = new HealProgress();
     private long connectedMs;
     private long restartAtMs;
@@ -117,7 +119,23 @@ public final class BrickWatch {
             stepMs = nowMs;
         }
         pending = count;
+        if (count == 0 || !possible) {
+            lastSplit = List.of();
+        }
         return nowMs - Math.max(progressMs, examinedMs) >= EXAMINE_MS;
+    }
+
+    /**
+     * Records the files that an examination has found in split brain, and returns those that the
+     * previous one has found too, or that are already reported. Gluster lists the bricks one after
+     * the other, so a file that is being replaced can seem to be split once.
+     */
+    public List<String> takeSplit(List<String> found, List<String> reported) {
+        List<String> before = lastSplit;
+        lastSplit = List.copyOf(found);
+        return found.stream()
+                .filter(path -> before.contains(path) || reported.contains(path))
+                .toList();
     }
 
     /**

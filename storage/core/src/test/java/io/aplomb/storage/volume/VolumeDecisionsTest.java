@@ -305,6 +305,17 @@ class VolumeDecisionsTest {
     }
 
     @Test
+    void splitFile_isReported_onlyIfTwoExaminationsInARowFindIt() {
+        BrickWatch watch = new BrickWatch(0);
+        assertThat(watch.takeSplit(List.of("/a", "/known"), List.of("/known")))
+                .containsExactly("/known");
+        assertThat(watch.takeSplit(List.of("/a", "/b"), List.of())).containsExactly("/a");
+
+        assertThat(watch.takeExamination(0, true, 1)).isFalse();
+        assertThat(watch.takeSplit(List.of("/b"), List.of())).isEmpty();
+    }
+
+    @Test
     void events_splitThatTwoBricksReport_areSentOnce() {
         Volume first = with(HEALTHY, A, ONLINE, 1, "/f");
         Volume both = with(first, B, ONLINE, 1, "/f");
