@@ -30,7 +30,11 @@ applications:
 database: {engine: galera, on: [percona1, percona2]}
 files: {on: [glusterfs1, glusterfs2], disk: /bricks/brick1, mount: /srv/documents}
 backups: {to: "sftp:backup@198.51.100.13:/backups", credentials: backup-ssh, every: 6h}
-alerts: {mail: ops@example.org}
+alerts:
+  mail: ops@example.org
+  mail-server: smtp.example.org
+  mail-user: alerts@example.org
+  mail-password: "{secret:mail-password}"
 recovery-site:
   name: cerist
   machines: {dr-app: 198.51.100.11, dr-bdd: 198.51.100.12, dr-nfs: 198.51.100.13}
