@@ -154,9 +154,7 @@ class PlatformReaderTest {
                         PlatformReader.read(
                                 "p.yaml", String.join("\n", changed), _ -> true, diagnostics);
                 assertThat(read.isEmpty()).isEqualTo(diagnostics.hasErrors());
-                assertThat(read.isEmpty() || changed.get(i).equals("alerts: {}"))
-                        .as(changed.get(i))
-                        .isTrue();
+                assertThat(read).as(changed.get(i)).isEmpty();
             }
         }
     }
