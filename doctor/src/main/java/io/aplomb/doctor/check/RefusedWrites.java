@@ -1,5 +1,6 @@
 package io.aplomb.doctor.check;
 
+import java.nio.file.Path;
 import io.aplomb.base.ShellTokenizer;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ public record RefusedWrites(Map<String, String> parameters) {
 
     private static final String READ_ONLY = "read-only file system";
     private static final String REASON = "(?:permission denied|" + READ_ONLY + ")";
-    private static final String PATH = "([^\\s\\p{Cntrl}'\"():]++)";
+    private static final String PATH = "([\\p{Graph}&&[^'\"():]]++)";
 
     /** The forms of Node.js and Python, Ruby, PHP, Laravel, Java, and Go and the shell's tools. */
     private static final List<Pattern> MESSAGES =
@@ -54,7 +55,7 @@ public record RefusedWrites(Map<String, String> parameters) {
             for (Pattern form : MESSAGES) {
                 Matcher message = form.matcher(line);
                 if (message.find()) {
-                    place(message.group(1)).filter(this::isReadOnly).ifPresent(paths::add);
+                    place(Path.of(message.group(1)).normalize().toString()).filter(this::isReadOnly).ifPresent(paths::add);
                 }
             }
         }
@@ -63,11 +64,13 @@ public record RefusedWrites(Map<String, String> parameters) {
 
     /** Returns a path if it is in the present release, or in the container. */
     private Optional<String> place(String path) {
-        String release = parameters.getOrDefault("directory", "");
+        String release = parameters.getOrDefault("directory", parameters.getOrDefault("war", ""));
         if (release.isEmpty()) {
             return Optional.empty();
         } else if (!path.startsWith("/")) {
-            return Optional.of(path.replaceFirst("^\\./", "")).filter(it -> !it.startsWith(".."));
+            // Tomcat does not run in the directory of its application.
+            return Optional.of(path)
+                    .filter(it -> !it.startsWith("..") && !parameters.containsKey("war"));
         } else if (value("CONTAINER_VARIABLES=").isPresent()) {
             return Optional.of(path).filter(it -> !it.matches("/(proc|sys|dev|tmp)/.*"));
         }

@@ -21,7 +21,7 @@ class RefusedWritesTest {
                 "Error: EACCES: permission denied, open '/r/1/web/data/a'",
                 "PermissionError: [Errno 13] Permission denied: 'data/a'",
                 "/r/1/web/app.rb:3:in `write': Permission denied @ rb_sysopen - data/a (Errno::EACCES)",
-                "PHP Warning:  file_put_contents(/r/1/web/data/a): Failed to open stream: Permission denied in /r/1/web/index.php on line 1",
+                "PHP Warning:  file_put_contents(/r/1/web/public/../data/a): Failed to open stream: Permission denied in /r/1/web/index.php on line 1",
                 "The stream or file \"/r/1/web/data/a\" could not be opened in append mode: Failed to open stream: Permission denied",
                 "java.io.FileNotFoundException: ./data/a (Permission denied)",
                 "java.nio.file.AccessDeniedException: data/a",

@@ -81,8 +81,9 @@ record TomcatBase(TomcatParameters wanted, SystemAccount account) {
     private void writeContextDescriptor(Path war) throws IOException {
         String name = wanted.context().isEmpty() ? "ROOT" : wanted.context().replace('/', '#');
         Path file = wanted.base().resolve("conf/Catalina/localhost").resolve(name + ".xml");
+        String end = wanted.allowLinking() ? "><Resources allowLinking=\"true\"/></Context>" : "/>";
         byte[] text =
-                ("<Context docBase=\"" + escape(war.toString()) + "\"/>\n")
+                ("<Context docBase=\"" + escape(war.toString()) + "\"" + end + "\n")
                         .getBytes(StandardCharsets.UTF_8);
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 || !Arrays.equals(NamedFiles.read(file, reader(file)), text)) {

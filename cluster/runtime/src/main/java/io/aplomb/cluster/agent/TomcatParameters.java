@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param address the listen address
  * @param war the application as an archive or a directory, or empty to deploy those in {@code
  *     base/webapps}
+ * @param allowLinking whether Tomcat follows the symbolic links in that directory
  * @param context the context path of that application, or empty for the root context
  * @param health the path of the health check
  * @param javaOptions the JVM options
@@ -25,6 +26,7 @@ record TomcatParameters(
         Path base,
         Listener address,
         Optional<Path> war,
+        boolean allowLinking,
         String context,
         String health,
         List<String> javaOptions) {
@@ -65,6 +67,7 @@ record TomcatParameters(
                 path(call, "base").orElse(defaultBase),
                 listener,
                 path(call, "war"),
+                call.parameter("allow_linking", "false").equals("true"),
                 call.parameter("context", "").replaceAll("^/+|/+$", ""),
                 health(call),
                 options);

@@ -31,6 +31,11 @@ Runs one instance of Apache Tomcat. Several instances can share one home, each w
       <shortdesc lang="en">Application</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="allow_linking" unique="0" required="0">
+      <longdesc lang="en">With true, Tomcat follows the symbolic links in the directory of that application.</longdesc>
+      <shortdesc lang="en">Follow links</shortdesc>
+      <content type="string" default="false"/>
+    </parameter>
     <parameter name="context" unique="0" required="0">
       <longdesc lang="en">The context path of that application.</longdesc>
       <shortdesc lang="en">Context path</shortdesc>

@@ -103,7 +103,10 @@ record AgentCall(
     }
 
     private Map<String, String> tomcat(String id, Program.Tomcat tomcat) {
-        Map<String, String> parameters = launch(tomcat.environment(), Optional.empty());
+        WritablePaths writable = application.deployment().writable();
+        Map<String, String> own = new TreeMap<>(tomcat.environment());
+        own.putAll(OwnDirectories.variables(writable));
+        Map<String, String> parameters = launch(own, Optional.empty());
         parameters.put(
                 "home",
                 tomcat.hasLocalHome()
@@ -111,7 +114,10 @@ record AgentCall(
                         : tomcat.home());
         // The default is in the state directory, which only root can enter.
         parameters.put("base", "/srv/aplomb/tomcat/" + id);
-        parameters.put("war", files.artifact(application, tomcat.war()).path());
+        parameters.put("war", releaseCopy(tomcat.war()).path());
+        if (!writable.shared().isEmpty()) {
+            parameters.put("allow_linking", "true");
+        }
         parameters.put("port", Integer.toString(port));
         parameters.put("health", tomcat.alive());
         if (!application.routing().path().isEmpty()) {
@@ -232,10 +238,10 @@ record AgentCall(
             return List.of(build(unpacked(image), supporting("build", unpacking(image))));
         }
         Deployment deployment = application.deployment();
-        if (!deployment.isBuilt()) {
+        Builds builds = ownFiles().map(this::builds).filter(Builds::isNeeded).orElse(null);
+        if (builds == null) {
             return List.of();
         }
-        Builds builds = builds(command().files().orElseThrow());
         List<Build> all = new ArrayList<>();
         for (Deployment.Dependencies dependencies : deployment.dependencies().stream().toList()) {
             all.add(
@@ -257,11 +263,9 @@ record AgentCall(
     /** Returns the directories in which it writes, if it has files or an image. */
     Optional<OwnDirectories> directories() {
         Optional<Artifact> release =
-                switch (application.program()) {
-                    case Program.Image image -> Optional.of(unpacked(image));
-                    case Program.WithCommands program -> program.files().map(this::releaseCopy);
-                    default -> Optional.empty();
-                };
+                application.program() instanceof Program.Image image
+                        ? Optional.of(unpacked(image))
+                        : ownFiles().map(this::releaseCopy);
         return release.map(
                 copy ->
                         new OwnDirectories(
@@ -270,6 +274,15 @@ record AgentCall(
                                 copy.directory(),
                                 platform.files().map(all -> all.directory(application)).orElse(""),
                                 application.deployment().writable()));
+    }
+
+    /** Returns the local path of the files that a build would begin with. */
+    private Optional<String> ownFiles() {
+        return switch (application.program()) {
+            case Program.Tomcat tomcat -> Optional.of(tomcat.war());
+            case Program.WithCommands program -> program.files();
+            case Program.Service _, Program.Agent _ -> Optional.empty();
+        };
     }
 
     /** All instances share the results, whatever their ports are. */
@@ -313,9 +326,17 @@ record AgentCall(
                 .ifPresent(installed -> places.put("DEPENDENCIES", installed.directory()));
         Map<String, String> environment = new TreeMap<>(places);
         environment.putAll(VariableReferences.expanded(variables, places));
-        Map<String, String> parameters = supporting("build", script);
+        Map<String, String> parameters = launch(Map.of(), Optional.empty());
+        parameters.keySet().removeAll(limits().keySet());
+        parameters.put("command", replacingShell(script));
+        parameters.put("log", LogFiles.of(application, "build"));
+        builds(result.source()).archive().ifPresent(path -> parameters.put(Build.ARCHIVE, path));
         parameters.put("environment", assignments(environment));
         parameters.put("directory", result.directory());
+        if (application.deployment().build().isEmpty()
+                && application.deployment().dependencies().isEmpty()) {
+            parameters.put(Build.IMPLIED, "true");
+        }
         parameters.put(Build.SCRATCH, OwnDirectories.words(scratch));
         return build(result, parameters);
     }

@@ -28,6 +28,18 @@ public record Build(List<String> machines, Artifact result, Task task) {
         return result.name().endsWith(DEPENDENCIES);
     }
 
+    /**
+     * The name of the directory beside the copy that gets the release's files for the shared
+     * directories. In the copy, a web server might publish them.
+     */
+    public static final String BROUGHT = ".brought";
+
+    /** The parameter of the task that names a web archive, which is unpacked before it starts. */
+    public static final String ARCHIVE = "archive";
+
+    /** The parameter of the task that is set if it runs no command of the platform file. */
+    public static final String IMPLIED = "implied";
+
     /** The parameter of the task that lists the paths which stay writable, separated by spaces. */
     static final String SCRATCH = "scratch";
 

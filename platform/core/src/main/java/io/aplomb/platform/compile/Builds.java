@@ -3,6 +3,7 @@ package io.aplomb.platform.compile;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
+import io.aplomb.platform.model.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +24,32 @@ record Builds(
         String path,
         Map<String, String> common,
         Map<String, String> own) {
+    /** Returns whether each machine makes a second copy of the files, in which the release runs. */
+    boolean isNeeded() {
+        Deployment deployment = application.deployment();
+        return deployment.build().isPresent()
+                || deployment.dependencies().isPresent()
+                || !deployment.writable().isEmpty()
+                || archive().isPresent();
+    }
+
+    /** Returns the path on the machines of the application's web archive, if it has one. */
+    Optional<String> archive() {
+        return Optional.of(source())
+                .filter(
+                        copy ->
+                                application.program() instanceof Program.Tomcat
+                                        && !copy.isDirectory())
+                .map(Artifact::path);
+    }
+
     /** Returns the copy in which the application runs. */
     Artifact release() {
-        if (!application.deployment().isBuilt()) {
+        if (!isNeeded()) {
             return source();
         }
-        return LocalFiles.result(
-                application, path, AgentCall.assignments(buildVariables()), buildScript());
+        String input = archive().orElse("") + AgentCall.assignments(buildVariables());
+        return LocalFiles.result(application, path, input, buildScript());
     }
 
     /** Returns the directory in which the dependencies are installed. */
@@ -88,7 +108,9 @@ record Builds(
      */
     String buildScript() {
         List<String> commands = new ArrayList<>();
-        commands.add("/bin/cp -RP %s/. .".formatted(ShellQuoting.quoted(source().directory())));
+        if (archive().isEmpty()) {
+            commands.add("/bin/cp -RP %s/. .".formatted(ShellQuoting.quoted(source().directory())));
+        }
         for (Deployment.Dependencies dependencies :
                 application.deployment().dependencies().stream().toList()) {
             commands.add("/bin/rm -rf -- " + ShellQuoting.line(dependencies.keep()));

@@ -89,6 +89,21 @@ public record Instance(
         return health.getPath().equals(FileServerText.HEALTH);
     }
 
+    /** Returns the directory of its files, or an empty text if it has none. */
+    public String release() {
+        Map<String, String> parameters = definition.parameters();
+        return parameters.getOrDefault("directory", parameters.getOrDefault("war", ""));
+    }
+
+    /** Returns the directory into which Tomcat unpacks an archive that it is given. */
+    public Optional<String> unpackedByTomcat() {
+        Map<String, String> parameters = definition.parameters();
+        String name = parameters.getOrDefault("context", "/ROOT").substring(1).replace('/', '#');
+        return Optional.ofNullable(parameters.get("base"))
+                .filter(_ -> parameters.containsKey("war"))
+                .map(base -> base + "/webapps/" + name);
+    }
+
     /** Returns the shell command that runs a program in its place, in a container if it has one. */
     public String commandFor(List<String> arguments) {
         return ContainerText.isContainer(definition.parameters().getOrDefault("command", ""))

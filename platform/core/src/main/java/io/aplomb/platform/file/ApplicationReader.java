@@ -129,11 +129,11 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         allowOnlyWith(kind, "parameters", "agent");
         allowOnlyWith(kind, "build", "command", "php");
         allowOnlyWith(kind, "dependencies", "command", "php");
-        List.of("release", "mask", "workers", "jobs", "static", "shared", "scratch")
+        List.of("release", "mask", "workers", "jobs", "static")
                 .forEach(key -> allowOnlyWith(kind, key, "command", "php", "image"));
         allowOnlyWith(kind, "static-port", "command", "image");
         allowOnlyWith(kind, "files", "command", "php", "agent");
-        List.of("environment", "limits")
+        List.of("environment", "limits", "shared", "scratch")
                 .forEach(key -> allowOnlyWith(kind, key, "tomcat", "command", "php", "image"));
         List.of("database", "extensions")
                 .forEach(

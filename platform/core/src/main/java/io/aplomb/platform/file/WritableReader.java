@@ -3,6 +3,7 @@ package io.aplomb.platform.file;
 import io.aplomb.base.yaml.YamlReader;
 import io.aplomb.platform.model.WritablePaths;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The reader of an application's keys {@code shared} and {@code scratch}. Not thread-safe. */
 record WritableReader(YamlReader yaml, Value application) {
@@ -34,10 +35,10 @@ record WritableReader(YamlReader yaml, Value application) {
 
     private void checkForm(String key, Value item) {
         boolean absolute = item.text().startsWith("/");
-        if (!application.has("files") && !application.has("image")) {
+        if (Stream.of("files", "image", "tomcat").noneMatch(application::has)) {
             yaml.error(
                     item.at(),
-                    "'%s' needs 'files' or 'image'".formatted(key),
+                    "'%s' needs 'files', 'image' or 'tomcat'".formatted(key),
                     "add 'files' with the application's directory");
         } else if (application.has("image") && !absolute) {
             yaml.error(

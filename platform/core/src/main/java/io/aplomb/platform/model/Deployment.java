@@ -28,11 +28,6 @@ public record Deployment(
         List<String> packages,
         Limits limits,
         WritablePaths writable) {
-    /** Returns whether each machine makes a second copy of the files, in which the release runs. */
-    public boolean isBuilt() {
-        return build.isPresent() || dependencies.isPresent() || !writable.isEmpty();
-    }
-
     /** Returns a copy without limits. */
     Deployment unlimited() {
         return new Deployment(

@@ -8,14 +8,13 @@ export PATH=/usr/bin:/bin LC_ALL=C
 files=$2 record=$2/.aplomb-brought.$1
 
 for path in $3; do mkdir -p "$files/$path"; done
-[ -d .aplomb-brought ] || exit 0
-cd .aplomb-brought
+cd ../.brought
 
 # Each entry has 64 characters, two spaces and a name. Only files have a hash.
 entries=$(mktemp)
 trap 'rm -f "$entries"' EXIT
 {
-  find . ! -type f -printf "$(printf %064d 0)  %p\0"
+  find . -mindepth 1 ! -type f -printf "$(printf %064d 0)  %p\0"
   find . -type f -exec sha256sum -z {} +
 } | sort -z >"$entries"
 cmp -s "$entries" "$record" && exit 0

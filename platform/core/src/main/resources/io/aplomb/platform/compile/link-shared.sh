@@ -2,7 +2,7 @@
 # link-shared.sh FILES SHARED SCRATCH
 #
 # Ends a build, in its directory. It creates the scratch directories, and replaces each shared one by a link into FILES. What the
-# release has brought for those goes to .aplomb-brought. The two lists are separated by spaces.
+# release has brought for those goes to ../.brought. The two lists are separated by spaces.
 set -efu
 PATH=/usr/bin:/bin
 
@@ -23,11 +23,11 @@ done
 for path in $2; do
   parent=$(dirname "$path")
   require_no_link shared "$parent"
-  mkdir -p "$parent" ".aplomb-brought/$parent"
+  mkdir -p "$parent" "../.brought/$parent"
   if [ -L "$path" ]; then
     rm "$path"
   elif [ -d "$path" ]; then
-    mv -T "$path" ".aplomb-brought/$path"
+    mv -T "$path" "../.brought/$path"
   elif [ -e "$path" ]; then
     fail "'shared' names directories, and $path is a file"
   fi

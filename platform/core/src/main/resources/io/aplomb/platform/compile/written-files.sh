@@ -12,10 +12,15 @@ export PATH=/usr/bin:/bin LC_ALL=C
 
 # Unpacking an archive sets old modification times, and a further hard link changes the status time.
 list() {
-  local since=../.built
-  [ ! -e .aplomb-saved ] || since=.aplomb-saved
+  local since=../.built time=m
+  if [ -e .aplomb-saved ]; then
+    since=.aplomb-saved
+  elif [ ! -e $since ]; then
+    # Tomcat creates this file last when it unpacks an archive, and gives it the archive's modification time.
+    since=META-INF/war-tracker time=c
+  fi
   find . -ignore_readdir_race -mindepth 1 \( -path './.aplomb-*' -o -name __pycache__ \) -prune -o \
-    \( -type f -o -type l -o -type d -empty \) \( -newer $since -o -links 1 -cnewer $since \) -printf '%P\0'
+    \( -type f -o -type l -o -type d -empty \) \( -newerm$time $since -o -links 1 -newerc$time $since \) -printf '%P\0'
 }
 
 # is_in NAME DIRECTORIES
@@ -61,13 +66,15 @@ if [ "$1" = list ]; then
 fi
 
 files=$2 shared=$3 scratch=$4 replaced=.aplomb-replaced/$(date +%FT%T)
+written=$(mktemp)
+trap 'rm -f "$written"' EXIT
 for release in "${@:5}"; do
   cd "$release"
   copied=0 left=0
   # A file that is written from now on is newer than this one, also by the coarse clock of a file system.
   touch .aplomb-saving
   sleep 0.02
-  list >.aplomb-written
+  list >"$written"
   while IFS= read -r -d '' name; do
     if [ ! -e "./$name" ] && [ ! -L "./$name" ]; then
       continue
@@ -76,7 +83,7 @@ for release in "${@:5}"; do
     elif ! is_in "$name" "$scratch"; then
       leave "$name"
     fi
-  done <.aplomb-written
+  done <"$written"
   sync -f . ${files:+"$files"}
   mv .aplomb-saving .aplomb-saved
   [ $copied = 0 ] || echo "copied $copied file(s) from $release to $files"

@@ -139,17 +139,18 @@ public record Observer(Cluster cluster) {
             throws IOException {
         List<ApplicationClient.WrittenQuery> queries = new ArrayList<>();
         for (OwnDirectories directories : desired.directories()) {
-            List<String> running =
+            List<Instance> running =
                     Instance.of(cib, directories.application()).stream()
                             .filter(instance -> instance.definition().machines().contains(machine))
-                            .map(
-                                    instance ->
-                                            instance.definition()
-                                                    .parameters()
-                                                    .getOrDefault("directory", ""))
                             .toList();
             if (!running.isEmpty()) {
-                queries.add(new ApplicationClient.WrittenQuery(directories, running));
+                queries.add(
+                        new ApplicationClient.WrittenQuery(
+                                directories,
+                                running.stream().map(Instance::release).toList(),
+                                running.stream()
+                                        .flatMap(instance -> instance.unpackedByTomcat().stream())
+                                        .toList()));
             }
         }
         return queries.isEmpty()

@@ -336,6 +336,7 @@ public final class Releases {
             Files.setAttribute(release, "unix:gid", account.gid());
         }
         account.createDirectory(release.resolve(result.name()), "rwxr-xr-x");
+        account.createDirectory(release.resolve(Build.BROUGHT), "rwxr-xr-x");
     }
 
     /** Makes the result of a build read-only, and marks it as complete. */
@@ -349,6 +350,7 @@ public final class Releases {
                         .collect(Collectors.toSet());
         if (account.switched()) {
             new Sealing(account, kept).run(top);
+            new Sealing(account, kept).run(release.resolve(Build.BROUGHT));
         }
         // Root can write anywhere, so its releases are searched for written files.
         boolean sealed = account.switched() || kept.contains(top);

@@ -3,6 +3,7 @@ package io.aplomb.platform.node;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.BatchProgram;
 import io.aplomb.cluster.secret.SecretSource;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Task;
@@ -56,11 +57,20 @@ record Tasks(AgentPaths paths, Releases releases, SecretSource secrets) {
     synchronized void start(Build build) throws IOException, InterruptedException {
         program(build.task()).stop();
         releases.beginBuild(build.result());
+        String archive = build.task().parameter(Build.ARCHIVE);
+        if (!archive.isEmpty()) {
+            SystemAccount.named(build.result().reader())
+                    .run(
+                            () ->
+                                    new WebArchive(Path.of(archive))
+                                            .unpack(Path.of(build.task().parameter("directory"))));
+        }
         Map<String, String> parameters = new HashMap<>(build.task().parameters());
         List<String> wrapper = new ArrayList<>(List.of("/bin/sh", "-c", LOW_PRIORITY, "sh"));
         if (Files.exists(Path.of(LabPart.NETWORK.marker()))) {
             wrapper.addAll(List.of("unshare", "--mount", "/bin/sh", "-c", COMPUTER_NETWORK, "sh"));
-        } else if (Files.exists(Path.of(Source.LAB_MARKER))) {
+        } else if (Files.exists(Path.of(Source.LAB_MARKER))
+                && !parameters.containsKey(Build.IMPLIED)) {
             wrapper.addAll(List.of("/bin/sh", "-c", NO_NETWORK, "sh"));
             parameters.put("environment", NO_RETRIES + build.task().parameter("environment"));
         }

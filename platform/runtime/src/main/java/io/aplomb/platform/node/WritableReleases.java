@@ -44,9 +44,8 @@ record WritableReleases(Path root) {
     private WrittenFiles examine(ApplicationClient.WrittenQuery query)
             throws IOException, InterruptedException {
         OwnDirectories wanted = query.directories();
-        List<String> releases = new ArrayList<>();
-        List<String> names = new ArrayList<>();
         Map<String, String> links = new TreeMap<>();
+        Map<Path, Boolean> isRunning = new TreeMap<>();
         for (Path digest : FileTrees.children(root)) {
             Path release = digest.resolve(wanted.application());
             if (release.toString().equals(wanted.release()) || !isBuilt(release)) {
@@ -57,17 +56,32 @@ record WritableReleases(Path root) {
                 links.putAll(otherLinks(release, wanted));
             }
             if (isWritable(release) && owner(release).uid() == account(wanted).uid()) {
-                List<String> written = list(release);
-                names.addAll(written);
-                if (!written.isEmpty() || (running && !wanted.paths().shared().isEmpty())) {
-                    releases.add(release.toString());
-                }
+                isRunning.put(release, running);
+            }
+        }
+        for (String directory : query.unpacked()) {
+            if (account(wanted)
+                    .call(() -> Files.exists(Path.of(directory, "META-INF/war-tracker")))) {
+                // Tomcat uses it for as long as its instance names the archive itself.
+                isRunning.put(
+                        Path.of(directory),
+                        query.running().stream()
+                                .anyMatch(path -> Files.isRegularFile(Path.of(path))));
+            }
+        }
+        List<String> releases = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        for (Map.Entry<Path, Boolean> each : isRunning.entrySet()) {
+            List<String> written = list(each.getKey(), account(wanted));
+            names.addAll(written);
+            if (!written.isEmpty() || (each.getValue() && !wanted.paths().shared().isEmpty())) {
+                releases.add(each.getKey().toString());
             }
         }
         List<String> unnamed = names.stream().filter(name -> !wanted.paths().covers(name)).toList();
         return new WrittenFiles(
                 wanted.application(),
-                releases.stream().sorted().toList(),
+                releases,
                 (int) names.stream().filter(wanted.paths()::isShared).count(),
                 unnamed.size(),
                 examples(unnamed),
@@ -120,7 +134,8 @@ record WritableReleases(Path root) {
         for (Path release : FileTrees.children(digest)) {
             if (isBuilt(release)
                     && isWritable(release)
-                    && (has(release, OwnDirectories.LEFT) || !list(release).isEmpty())) {
+                    && (has(release, OwnDirectories.LEFT)
+                            || !list(release, owner(release)).isEmpty())) {
                 return true;
             }
         }
@@ -130,6 +145,7 @@ record WritableReleases(Path root) {
     private static boolean isBuilt(Path release) {
         return Files.exists(release.resolveSibling(Build.MARKER))
                 && Files.isDirectory(release)
+                && !release.endsWith(Build.BROUGHT)
                 && !release.toString().endsWith(Build.DEPENDENCIES);
     }
 
@@ -148,8 +164,9 @@ record WritableReleases(Path root) {
         return SystemAccount.withId((int) Files.getAttribute(release, "unix:uid"));
     }
 
-    private static List<String> list(Path release) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(owner(release).commandPrefix());
+    private static List<String> list(Path release, SystemAccount account)
+            throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(account.commandPrefix());
         command.addAll(OwnDirectories.listing(release.toString()));
         ProcessRunner.Result result =
                 new ProcessRunner(command)

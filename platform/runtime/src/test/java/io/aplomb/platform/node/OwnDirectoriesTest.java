@@ -12,9 +12,12 @@ import io.aplomb.platform.model.WritablePaths;
 import io.aplomb.platform.plan.WrittenFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnDirectoriesTest {
     private static final WritablePaths PATHS =
             new WritablePaths(List.of("public/uploads"), List.of("tmp"));
+
+    private static final FileTime TIME = FileTime.fromMillis(1_600_000_000_000L);
 
     @TempDir private Path directory;
     private Path root;
@@ -47,7 +52,7 @@ class OwnDirectoriesTest {
 
     private Path release(String script) throws Exception {
         Path release = Files.createDirectories(root.resolve("%016x/web".formatted(++releases)));
-        shell(release, "mkdir -p public/uploads; " + script);
+        shell(release, "mkdir -p public/uploads ../%s; ".formatted(Build.BROUGHT) + script);
         return release;
     }
 
@@ -73,7 +78,9 @@ class OwnDirectoriesTest {
     private WrittenFiles examine(Path running) throws Exception {
         ApplicationClient.WrittenQuery query =
                 new ApplicationClient.WrittenQuery(
-                        directories(root.resolve("next")), List.of(running.toString()));
+                        directories(root.resolve("next")),
+                        List.of(running.toString()),
+                        List.of(directory + "/webapps/ROOT"));
         return new WritableReleases(root).examine(new ApplicationClient.WrittenQuery[] {query})[0];
     }
 
@@ -165,6 +172,45 @@ class OwnDirectoriesTest {
                                 .lines())
                 .containsExactly("2021", "2020", "rows");
         assertThat(examine(fourth).unnamed()).isZero();
+    }
+
+    @Test
+    void filesInAnArchiveThatTomcatHasUnpacked_areCopied() throws Exception {
+        Path unpacked = Files.createDirectories(directory.resolve("webapps/ROOT"));
+        shell(
+                unpacked,
+                "mkdir -p META-INF public/uploads; touch index.jsp; touch -d 2020-01-01 META-INF/war-tracker; sleep 0.03; echo a >public/uploads/a");
+
+        assertThat(examine(unpacked))
+                .isEqualTo(
+                        new WrittenFiles(
+                                "web", List.of(unpacked.toString()), 1, 0, List.of(), Map.of()));
+        save(unpacked);
+
+        assertThat(uploads.resolve("a")).hasContent("a");
+        assertThat(examine(unpacked).releases()).isEmpty();
+    }
+
+    @Test
+    void webArchive_isUnpackedWithItsTimes_unlessAPathLeavesIt() throws Exception {
+        Path release = release("true");
+        WebArchive valid = archive("WEB-INF/web.xml");
+        valid.unpack(release);
+        assertThat(Files.getLastModifiedTime(release.resolve("WEB-INF/web.xml"))).isEqualTo(TIME);
+
+        assertThatThrownBy(() -> archive("../outside").unpack(release))
+                .hasMessageContaining("a path outside");
+        Files.writeString(valid.file(), "text");
+        assertThatThrownBy(() -> valid.unpack(release))
+                .hasMessageContaining("app.war is not a valid web archive");
+    }
+
+    private WebArchive archive(String name) throws Exception {
+        Path file = directory.resolve("app.war");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
+            out.putNextEntry(new ZipEntry(name).setLastModifiedTime(TIME));
+        }
+        return new WebArchive(file);
     }
 
     @Test

@@ -173,7 +173,10 @@ class ContainerSoak {
             Files.createLink(createParent(each), directory.resolve(each.source()));
         }
         Build build = application.desired().builds().getFirst();
-        SystemAccount.named("nobody").createDirectory(createParent(build.result()), "rwx------");
+        Path result = createParent(build.result());
+        for (Path each : List.of(result, result.resolveSibling(Build.BROUGHT))) {
+            SystemAccount.named("nobody").createDirectory(each, "rwx------");
+        }
         return application.run(name, build.task().parameters());
     }
 
