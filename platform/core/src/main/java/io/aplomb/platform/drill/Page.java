@@ -1,11 +1,13 @@
 package io.aplomb.platform.drill;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A URL, and the name by which clients know its host.
@@ -24,6 +26,23 @@ public record Page(URI url, String host, List<String> others) {
                             .forEach(path -> pages.add(of(desired, each, path)));
         }
         return pages;
+    }
+
+    /** Returns the page without one of its addresses, if it has another. */
+    public Page without(IpAddress address) {
+        String literal = address.v6() ? "[" + address + "]" : address.toString();
+        if (others.isEmpty() || !url.getHost().equals(literal)) {
+            return new Page(
+                    url,
+                    host,
+                    others.stream().filter(each -> !each.equals(address.toString())).toList());
+        }
+        String next =
+                others.getFirst().contains(":") ? "[" + others.getFirst() + "]" : others.getFirst();
+        return new Page(
+                URI.create(url.toString().replaceFirst(Pattern.quote(literal), next)),
+                host,
+                others.subList(1, others.size()));
     }
 
     /** Returns a page of an application, at a site's address. The path can have a query. */

@@ -1,6 +1,7 @@
 package io.aplomb.platform.operations;
 
 import io.aplomb.base.Bytes;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.node.ClusterNode;
@@ -15,6 +16,7 @@ import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.MachineTurn;
+import io.aplomb.platform.drill.Page;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.drill.run.RequestLoad;
 import io.aplomb.platform.maintenance.Maintenance;
@@ -22,6 +24,7 @@ import io.aplomb.platform.maintenance.MaintenanceCodec;
 import io.aplomb.platform.node.MaintenanceClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +96,17 @@ public final class MaintenanceService implements DaemonService {
                                                 "the cluster is not running on this machine")),
                 TYPE,
                 NAME);
+    }
+
+    /** Like a provider's balancer, the clients leave out an external entry during its turn. */
+    private static List<Page> pages(Maintenance state, ClusterState cluster) {
+        Optional<IpAddress> absent =
+                cluster.membership()
+                        .find(state.machine())
+                        .map(member -> IpAddress.parse(member.addresses().getFirst()));
+        return state.order().pages().stream()
+                .map(page -> absent.map(page::without).orElse(page))
+                .toList();
     }
 
     private static MaintenanceHost host(DaemonContext daemon) {
@@ -174,7 +188,7 @@ public final class MaintenanceService implements DaemonService {
             return;
         }
         if (clients == null && !state.order().pages().isEmpty()) {
-            clients = new RequestLoad(state.order().pages());
+            clients = new RequestLoad(pages(state, value.node().state()));
         }
         if (seenMs == 0 || value.node().state().isUp(state.machine())) {
             seenMs = SystemClock.nowMs();

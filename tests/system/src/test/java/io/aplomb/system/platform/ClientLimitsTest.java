@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,11 +42,13 @@ class ClientLimitsTest {
 
     private final List<Socket> sockets = new ArrayList<>();
     @TempDir private Path directory;
+
+    @SuppressWarnings("NullAway.Init") // set by start
     private LocalApplication application;
+
     private int port;
 
-    @BeforeEach
-    void start() throws Exception {
+    private void start(String keys) throws Exception {
         RequiredPrivileges.root();
         Path root = Files.createDirectory(directory.resolve("public"));
         Files.createDirectories(directory.resolve("shared/web"));
@@ -57,7 +58,7 @@ class ClientLimitsTest {
         application =
                 new LocalApplication(
                         directory,
-                        "address: 127.0.0.100, trusted-proxies: [127.0.2.0/24, '2001:db8:f::/48'], limits: {requests: 5, upload-space: 8M}",
+                        "address: 127.0.0.100, " + keys,
                         "php: %s, user: root, environment: {PATH: '%s:%s', JAVA_HOME: '%s'}"
                                 .formatted(root, directory, System.getenv("PATH"), java));
         application.startServer();
@@ -74,11 +75,40 @@ class ClientLimitsTest {
     @AfterEach
     void stop() throws Exception {
         closeSockets();
-        application.stopAll();
+        if (application != null) {
+            application.stopAll();
+        }
+    }
+
+    @Test
+    void proxyProtocol_namesTheClient_onlyForATrustedProxy() throws Exception {
+        start("trusted-proxies: [127.0.0.0/24, 127.0.2.0/24], proxy-protocol: true");
+        String request =
+                "GET / HTTP/1.0\r\n%s203.0.113.1\r\nX-Forwarded-Proto: https\r\n\r\n"
+                        .formatted(FOR);
+        String header = "PROXY TCP4 %s 127.0.0.100 4711 80\r\n";
+
+        assertThat(exchange(PROXY, header.formatted("192.0.2.7") + request))
+                .endsWith("192.0.2.7 http 0");
+        assertThat(exchange(PROXY, header.formatted("127.0.2.9") + request))
+                .endsWith("127.0.2.9 http 0");
+        assertThat(exchange(PROXY, request)).isEmpty();
+        assertThat(exchange(VISITOR, header.formatted("192.0.2.7") + request)).contains(" 400 ");
+        assertThat(exchange("127.0.0.2", request))
+                .as("a machine of the platform")
+                .endsWith("127.0.0.2 http 0");
+    }
+
+    private String exchange(String from, String text) throws IOException {
+        Socket socket = connect(from);
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+        return response(socket);
     }
 
     @Test
     void entry_refusesOnlyTheClientThatExceedsALimit() throws Exception {
+        start(
+                "trusted-proxies: [127.0.2.0/24, '2001:db8:f::/48'], limits: {requests: 5, upload-space: 8M}");
         try (Socket stalled = send("127.0.1.3", 1_000, 1);
                 Socket paused = send("127.0.1.3", 200_001, 200_000)) {
             long startNs = System.nanoTime();
