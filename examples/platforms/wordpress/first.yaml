@@ -4,17 +4,26 @@ machines:
   node2: 192.0.2.12
   node3: 192.0.2.13
 witness: node3
-entry: {address: 192.0.2.100}
+entry: {address: 192.0.2.100, tls: {acme: admin@example.org, domains: [blog.example.org]}}
 applications:
   web:
     on: [node1, node2]
     php: public
     files: site
-    build: 'ln -sT "$FILES" public/wp-content/uploads'
+    release: php install.php
+    shared: [public/wp-content/uploads]
     environment:
+      WORDPRESS_URL: 'https://blog.example.org'
+      WORDPRESS_EMAIL: 'admin@example.org'
+      WORDPRESS_PASSWORD: '{secret:wordpress-password}'
       WORDPRESS_KEY: '{secret:wordpress-key}'
     port: 8080
     health: /wp-login.php
 database: {engine: mariadb, on: [node1, node2], tune: true}
-# Mount a disk on /srv/bricks and remove root-disk, or uploads can fill the database's disk.
-files: {on: [node1, node2], disk: /srv/bricks, root-disk: true, mount: /srv/shared}
+random-secrets: [wordpress-key]
+alerts:
+  mail: admin@example.org
+  mail-server: smtp.example.org
+  mail-user: admin@example.org
+  mail-password: '{secret:mail-password}'
+backups: {to: 's3:https://s3.example.org/blog', credentials: backup-login}

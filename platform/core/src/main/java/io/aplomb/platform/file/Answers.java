@@ -9,22 +9,21 @@ import java.util.Optional;
  * The answers to the questions of {@code aplomb init}.
  *
  * @param machines the addresses by machine; of exactly three, the last is the witness
+ * @param tls the value of that key, in YAML
  * @param application the lines of YAML that say how the application runs
  * @param engine the database's engine, or empty for no database
- * @param sharedFiles whether the root disks of the first machines hold shared files
+ * @param sections the remaining lines of the file
  */
 public record Answers(
         String name,
         Map<String, String> machines,
         String entryAddress,
+        String tls,
         List<String> application,
         Optional<String> engine,
-        boolean sharedFiles) {
+        List<String> sections) {
     /** The answer in place of an address, if another balancer or the DNS leads to the machines. */
     public static final String EXTERNAL = "external";
-
-    /** The number of machines that replicated files need, and the most that store them. */
-    public static final int FILE_SERVERS = 3;
 
     /** Returns the platform file. It may have errors, which {@link PlatformReader} finds. */
     public String file() {
@@ -39,8 +38,9 @@ public record Answers(
         lines.addAll(
                 List.of(
                         entryAddress.equals(EXTERNAL)
-                                ? "entry: {external: true}"
-                                : "entry: {address: %s}".formatted(quoted(entryAddress)),
+                                ? "entry: {external: true, tls: %s}".formatted(tls)
+                                : "entry: {address: %s, tls: %s}"
+                                        .formatted(quoted(entryAddress), tls),
                         "applications:",
                         "  web:",
                         "    on: " + nodes));
@@ -50,15 +50,7 @@ public record Answers(
                         lines.add(
                                 "database: {engine: %s, on: %s, tune: true}"
                                         .formatted(label, nodes)));
-        if (sharedFiles) {
-            if (engine.isPresent()) {
-                lines.add(
-                        "# Mount a disk on /srv/bricks and remove root-disk, or uploads can fill the database's disk.");
-            }
-            lines.add(
-                    "files: {on: %s, disk: /srv/bricks, root-disk: true, mount: /srv/shared}"
-                            .formatted(nodes.stream().limit(FILE_SERVERS).toList()));
-        }
+        lines.addAll(sections);
         return String.join("\n", lines) + "\n";
     }
 

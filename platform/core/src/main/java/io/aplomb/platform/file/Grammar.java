@@ -358,6 +358,10 @@ final class Grammar {
                             "applications",
                             new Named(NAME, ApplicationGrammar.APPLICATION),
                             "The applications, by name."),
+                    optional(
+                            "random-secrets",
+                            new Many(WORD),
+                            "The secrets that get a random value, for which apply would otherwise ask."),
                     optional("database", DATABASE, "A replicated database."),
                     optional(
                             "valkey", VALKEY, "A replicated Valkey or Redis for each application."),

@@ -203,6 +203,7 @@ public final class PlatformReader {
                         root.get("backups").map(data::backups),
                         root.get("alerts").map(new AlertsReader(yaml)::read).orElse(Alerts.NONE),
                         network,
+                        root.texts("random-secrets"),
                         link);
         checkPorts(platform, machines);
         checkPrograms(platform);
@@ -351,6 +352,7 @@ public final class PlatformReader {
                         main.backups(),
                         main.alerts(),
                         network,
+                        root.texts("random-secrets"),
                         link);
         checkPorts(platform, machines);
         checkPrograms(platform);

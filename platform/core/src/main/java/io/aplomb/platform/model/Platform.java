@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param machines the addresses by machine, in the order of the file
  * @param witness the machine that votes and runs nothing
  * @param timing the cluster's timing profile
+ * @param randomSecrets the applications' secrets whose values are generated, and not asked for
  * @param link the relation to the other site, if there is one
  */
 public record Platform(
@@ -32,6 +33,7 @@ public record Platform(
         Optional<Backups> backups,
         Alerts alerts,
         NetworkAccess network,
+        List<String> randomSecrets,
         Optional<SiteLink> link) {
     /** The port on which each node serves the metrics of the whole site. */
     public static final int METRICS_PORT = 8405;
@@ -41,6 +43,7 @@ public record Platform(
         machines = Collections.unmodifiableMap(new LinkedHashMap<>(machines));
         applications = List.copyOf(applications);
         valkeys = List.copyOf(valkeys);
+        randomSecrets = List.copyOf(randomSecrets);
     }
 
     /** Returns the address of a machine of this site. */
@@ -131,6 +134,7 @@ public record Platform(
                 kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),
                 kept.contains(LabPart.ALERTS) ? alerts.inLab() : Alerts.NONE,
                 network,
+                randomSecrets,
                 link.map(
                         each ->
                                 new SiteLink(
@@ -161,6 +165,7 @@ public record Platform(
                 backups,
                 alerts,
                 network,
+                randomSecrets,
                 link);
     }
 }

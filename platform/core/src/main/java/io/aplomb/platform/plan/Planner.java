@@ -207,7 +207,7 @@ final class Planner {
         missing.addAll(Health.isActive(observed.snapshot()) ? desired.sharedSecrets() : Set.of());
         missing.removeAll(observed.secrets());
         missing.removeAll(restored);
-        Set<String> generated = new TreeSet<>();
+        Set<String> generated = new TreeSet<>(platform.randomSecrets());
         platform.valkeys().forEach(valkey -> generated.add(valkey.secret()));
         platform.database()
                 .ifPresent(

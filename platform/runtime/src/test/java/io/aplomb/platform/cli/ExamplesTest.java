@@ -217,7 +217,7 @@ class ExamplesTest {
     @Test
     void ownHaproxy_isKeptAndGetsTheRouteToTheDatabase() throws IOException {
         Platform site =
-                read(InitCommand.template("small").replace("100}", "100, haproxy: own.cfg}"))
+                read(InitCommand.template("small").replaceFirst("tls: .*", "haproxy: own.cfg"))
                         .main();
 
         String text = compile(site).file("node1", Desired.HAPROXY);
@@ -232,7 +232,7 @@ class ExamplesTest {
     void copyOfTheGeneratedHaproxy_getsNoSecondRoute() throws IOException {
         String small = InitCommand.template("small");
         Desired generated = compile(read(small).main());
-        Platform site = read(small.replace("100}", "100, haproxy: own.cfg}")).main();
+        Platform site = read(small.replaceFirst("tls: .*", "haproxy: own.cfg")).main();
 
         Desired own = compile(site, generated.file("node1", Desired.HAPROXY));
 

@@ -114,7 +114,7 @@ class PlatformCommandsTest {
     @Test
     void init_asksUntilTheAnswersAreValid_andPlanReadsItsFile() throws IOException {
         String answers =
-                "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n\n\n/health\n\n\n";
+                "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n\n\n/health\n\n\nnone\nhttps://ntfy.sh/shop\n/mnt/backups\n";
 
         assertThat(run(answers, "init")).as(printed()).isZero();
 
@@ -127,7 +127,7 @@ class PlatformCommandsTest {
                           b: 192.0.2.2
                           c: 192.0.2.3
                         witness: c
-                        entry: {address: 192.0.2.100}
+                        entry: {address: 192.0.2.100, tls: none}
                         applications:
                           web:
                             on: [a, b]
@@ -135,6 +135,8 @@ class PlatformCommandsTest {
                             port: 8080
                             health: /health
                         database: {engine: postgresql, on: [a, b], tune: true}
+                        alerts: {webhook: 'https://ntfy.sh/shop'}
+                        backups: {to: /mnt/backups}
                         """);
         assertThat(run("", "plan", "--offline")).isZero();
         assertThat(printed())
@@ -165,12 +167,18 @@ class PlatformCommandsTest {
         assertThat(run(answers.toString(), "init")).as(printed()).isZero();
 
         assertThat(printed()).startsWith(questions + "Wrote");
+        assertThat(run("", "plan", "--offline")).isZero();
+        assertThat(printed())
+                .contains(
+                        "generate the secret wordpress-key",
+                        "ask for the secret wordpress-password")
+                .doesNotContain("says nothing");
         assertThat(file())
                 .hasSameTextualContentAs(root.resolve("examples/platforms/wordpress/first.yaml"));
     }
 
     @Test
-    void init_forAnImageOnFiveMachines_writesItsVariablesAndThreeFileServers() throws IOException {
+    void init_forAnImageOnFiveMachines_writesItsVariablesAndItsUploads() throws IOException {
         Files.createFile(directory.resolve("shop.tar"));
         String answers =
                 """
@@ -180,11 +188,16 @@ class PlatformCommandsTest {
                 image
                 shop.tar
                 shop migrate
+                /app/uploads, /data
                 URL=http://shop.example/?a=b EMPTY= API_KEY
 
 
                 none
-                yes
+                none
+                ops@example.org
+                smtp.example.org:465
+                apikey
+                none
                 """;
 
         assertThat(run(answers, "init")).as(printed()).isZero();
@@ -195,13 +208,20 @@ class PlatformCommandsTest {
                         """
                             image: shop.tar
                             release: shop migrate
+                            shared: [/app/uploads, /data]
                             environment:
                               URL: 'http://shop.example/?a=b'
                               EMPTY: ''
                               API_KEY: '{secret:api-key}'
                             port: 8080
                             health: /
-                        files: {on: [a, b, c], disk: /srv/bricks, root-disk: true, mount: /srv/shared}
+                        alerts:
+                          mail: ops@example.org
+                          mail-server: smtp.example.org:465
+                          mail-user: apikey
+                          mail-password: '{secret:mail-password}'
+                          mail-from: ops@example.org
+                        backups: none
                         """);
     }
 

@@ -34,25 +34,31 @@ final class WordPressSite {
         this.story = new ApplicationStory(lab);
     }
 
-    /** Builds the platform, and creates the first user. */
+    /** Builds the platform, whose release command creates the first user. */
     void install() throws Exception {
         lab.copy("examples/platforms/wordpress/.", ".");
         lab.must("cp note.php site/public");
         // The lab reaches no other network, so each check for updates would wait for its timeout.
         lab.must(
                 "sed -i 's/^require_once/define(\"WP_HTTP_BLOCK_EXTERNAL\", true);\\n&/' site/public/wp-config.php");
+        // Nor does it reach Let's Encrypt, and it would generate the password.
+        lab.must(
+                "sed -i -e 's/tls: {.*}}/tls: none}/; s|https://blog.example.org|%s|' -e 's/{secret:wordpress-password}/lovelace/' platform.yaml"
+                        .formatted(SITE));
         story.up();
-        story.curl(
-                "-d 'weblog_title=Trial&user_name=ada&admin_password=lovelace&admin_password2=lovelace&admin_email=ada@example.org'",
-                "/wp-admin/install.php?step=2");
-        assertThat(story.get("/")).contains("<title>Trial");
+        assertThat(
+                        story.curl(
+                                "-d 'weblog_title=Trial&user_name=ada&admin_password=a&admin_password2=a&admin_email=ada@example.org'",
+                                "/wp-admin/install.php?step=2"))
+                .contains("Already Installed");
+        assertThat(story.get("/")).contains("<title>Blog");
         assertThat(story.get("/wp-includes/css/buttons.css")).contains("text/css");
     }
 
     /** Uploads a file as the first user, and returns its path. */
     String upload() throws Exception {
         String session = "-b %1$s/cookies -c %1$s/cookies ".formatted(directory);
-        assertThat(story.curl(session + "-d 'log=ada&pwd=lovelace'", "/wp-login.php"))
+        assertThat(story.curl(session + "-d 'log=admin&pwd=lovelace'", "/wp-login.php"))
                 .contains("wordpress_logged_in");
         String nonce =
                 story.curl(session, "/wp-admin/admin-ajax.php?action=rest-nonce")
