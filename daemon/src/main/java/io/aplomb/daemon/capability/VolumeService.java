@@ -57,6 +57,11 @@ record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService
     }
 
     @Override
+    public List<String> problems() {
+        return volumes.problems();
+    }
+
+    @Override
     public void start(DaemonContext daemon) {
         volumes.start(daemon.node(), new ServerClient(daemon.transport()));
     }
@@ -69,6 +74,7 @@ record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService
 
     @Override
     public void stopping() {
+        volumes.awaitHeals();
         volumes.close();
     }
 

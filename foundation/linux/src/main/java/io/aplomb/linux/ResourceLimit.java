@@ -8,7 +8,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
-/** Resource limits of this process (getrlimit(2)). */
+/** Resource limits of a process (getrlimit(2)). */
 public enum ResourceLimit {
     FILE_BYTES(1),
     CORE_BYTES(4),
@@ -50,5 +50,29 @@ public enum ResourceLimit {
                         (int)
                                 SET.invokeExact(
                                         state, number, arena.allocateFrom(JAVA_LONG, limit, hard)));
+    }
+
+    /** Sets the soft limit of another process, but not above its hard limit (prlimit(2)). */
+    public void setFor(int pid, long limit) throws SystemCallException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment both = arena.allocate(JAVA_LONG, 2);
+            prlimit(pid, MemorySegment.NULL, both);
+            long hard = both.getAtIndex(JAVA_LONG, 1);
+            both.setAtIndex(JAVA_LONG, 0, Long.compareUnsigned(limit, hard) > 0 ? hard : limit);
+            prlimit(pid, both, MemorySegment.NULL);
+        }
+    }
+
+    private void prlimit(int pid, MemorySegment next, MemorySegment former)
+            throws SystemCallException {
+        Libc.call(
+                "prlimit",
+                (_, state) -> (int) Others.PRLIMIT.invokeExact(state, pid, number, next, former));
+    }
+
+    /** Lazy holder, since most processes change only their own limits. */
+    private static final class Others {
+        static final MethodHandle PRLIMIT =
+                Libc.intFunction("prlimit", JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
     }
 }

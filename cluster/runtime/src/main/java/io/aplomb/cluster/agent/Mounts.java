@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +47,13 @@ public record Mounts(List<Mount> all) {
 
     /** Reads the table of this process. */
     public static Mounts read() throws IOException {
+        return read(Path.of("/proc/self"));
+    }
+
+    /** Reads the table of the process that has a directory in {@code /proc}. */
+    public static Mounts read(Path process) throws IOException {
         List<Mount> mounts = new ArrayList<>();
-        byte[] table = Files.readAllBytes(Path.of("/proc/self/mountinfo"));
+        byte[] table = Files.readAllBytes(process.resolve("mountinfo"));
         for (String line : new String(table, StandardCharsets.UTF_8).split("\n", -1)) {
             try {
                 parse(line).ifPresent(mounts::add);
@@ -103,6 +109,13 @@ public record Mounts(List<Mount> all) {
         return all.reversed().stream()
                 .filter(mount -> mount.directory().equals(directory.normalize()))
                 .findFirst();
+    }
+
+    /** Returns the topmost mount on the nearest of a path and its ancestors that has one. */
+    public Optional<Mount> containing(Path path) {
+        return all.reversed().stream()
+                .filter(mount -> path.startsWith(mount.directory()))
+                .max(Comparator.comparingInt(mount -> mount.directory().getNameCount()));
     }
 
     /** Returns whether a read-only mount covers a directory of its own file system. */

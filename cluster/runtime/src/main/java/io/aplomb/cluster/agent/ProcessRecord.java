@@ -91,6 +91,20 @@ final class ProcessRecord {
         return targets;
     }
 
+    /** Returns the control group or else the session, if the recorded process is running. */
+    Optional<StopStep.Target> runningTarget() {
+        return running()
+                .map(
+                        main ->
+                                lines().stream()
+                                        .skip(2)
+                                        .findFirst()
+                                        .<StopStep.Target>map(StopStep.ControlGroup::new)
+                                        .orElse(
+                                                new StopStep.Session(
+                                                        main.pid(), main.startTicks())));
+    }
+
     private List<String> lines() {
         try {
             return Files.readAllLines(file);

@@ -5,6 +5,7 @@ import io.aplomb.linux.SystemCallException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,15 @@ public final class SystemdNotifier {
     /** Reports that the server is stopping. */
     public void stopping(String status) {
         send("STOPPING=1\nSTATUS=" + status);
+    }
+
+    /** Reports that the server is stopping, and needs up to some more time from now on. */
+    public void delayStop(String status, Duration time) {
+        send(
+                "STOPPING=1\nEXTEND_TIMEOUT_USEC="
+                        + time.toNanos() / NS_PER_US
+                        + "\nSTATUS="
+                        + status);
     }
 
     private void send(String text) {

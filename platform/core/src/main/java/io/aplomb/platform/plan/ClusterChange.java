@@ -220,6 +220,26 @@ public sealed interface ClusterChange {
         }
     }
 
+    /**
+     * Keeps a resource off a machine for a limited time, or ends that early.
+     *
+     * @param seconds 0 to end it
+     */
+    record Ban(String id, String machine, long seconds) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return seconds == 0
+                    ? command("resource", "clear", id, machine)
+                    : command("resource", "ban", id, machine, "lifetime=PT" + seconds + "S");
+        }
+
+        /** pcs warns that the ban lasts until it is removed. */
+        @Override
+        public boolean isQuiet() {
+            return true;
+        }
+    }
+
     /** Moves a resource to another node. */
     record Move(String id) implements ClusterChange {
         @Override

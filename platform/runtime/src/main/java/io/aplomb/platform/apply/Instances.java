@@ -235,7 +235,7 @@ record Instances(Cluster cluster, Consumer<String> progress, boolean untried) {
      * Returns why no other instance could serve in place of this one, or empty if one could. The
      * last instance that serves must not be taken away, unless the others are away.
      */
-    private Optional<String> lackOfPeer(Instance instance) throws IOException {
+    Optional<String> lackOfPeer(Instance instance) throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         List<Instance> peers =
                 available(instance).stream()

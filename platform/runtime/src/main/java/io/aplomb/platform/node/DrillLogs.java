@@ -49,7 +49,8 @@ final class DrillLogs {
                     Thread.ofPlatform().name("drill-files").daemon().factory());
 
     /**
-     * Appends a line to a machine's file, and returns once it is on disk.
+     * Appends a line to a machine's file, and returns once it is on disk. Like an application, it
+     * leaves the flush to a volume, but not to a plain directory.
      *
      * @param mounted whether the directory must be a mount point
      */
@@ -63,7 +64,9 @@ final class DrillLogs {
                     try (FileChannel channel = owner.call(() -> openForAppend(file))) {
                         Channels.newOutputStream(channel)
                                 .write((line + "\n").getBytes(StandardCharsets.UTF_8));
-                        channel.force(true);
+                        if (!mounted) {
+                            channel.force(true);
+                        }
                     }
                     return "";
                 });

@@ -594,6 +594,7 @@ final class FakeCluster implements Cluster {
             case ClusterChange.Delete it -> delete(it);
             case ClusterChange.SetTiming _,
                     ClusterChange.Enable _,
+                    ClusterChange.Ban _,
                     ClusterChange.OrderAfterFiles _ ->
                     change.commands().forEach(this::pcs);
             case ClusterChange.CleanUp _, ClusterChange.Restart _, ClusterChange.Move _ -> {}

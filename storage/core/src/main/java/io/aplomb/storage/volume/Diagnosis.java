@@ -7,7 +7,6 @@ import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -92,7 +91,7 @@ public final class Diagnosis {
         if (!definition.started()) {
             return VolumeState.STOPPED;
         }
-        if (!hasQuorum() || definition.sets().stream().anyMatch(this::lacksCurrentCopy)) {
+        if (!hasQuorum() || definition.sets().stream().anyMatch(volume::lacksCurrentCopy)) {
             return VolumeState.UNAVAILABLE;
         }
         if (!files(BrickReport::splitFiles).isEmpty()) {
@@ -115,20 +114,6 @@ public final class Diagnosis {
                 .allMatch(set -> definition.hasQuorum(set, this::isOnline));
     }
 
-    /** Returns whether the copies that are online all lack changes, and another copy is offline. */
-    private boolean lacksCurrentCopy(List<Brick> set) {
-        Set<String> stale =
-                set.stream()
-                        .filter(this::isOnline)
-                        .flatMap(brick -> volume.report(brick).staleBricks().stream())
-                        .collect(Collectors.toSet());
-        return !stale.isEmpty()
-                && !offlineCopies(set).isEmpty()
-                && set.stream()
-                        .filter(brick -> !brick.arbiter() && isOnline(brick))
-                        .allMatch(brick -> stale.contains(brick.name()));
-    }
-
     private List<String> offlineCopies(List<Brick> set) {
         return set.stream()
                 .filter(brick -> !brick.arbiter() && !isOnline(brick))
@@ -137,7 +122,7 @@ public final class Diagnosis {
     }
 
     private void checkCurrentCopy(List<Brick> set) {
-        if (lacksCurrentCopy(set)) {
+        if (volume.lacksCurrentCopy(set)) {
             String nodes = String.join(", ", offlineCopies(set));
             add(
                     "no-current-copy",
@@ -310,6 +295,7 @@ public final class Diagnosis {
                     case Safety.FAVORITE_CHILD -> "diverged copies are discarded automatically";
                     case Safety.WRITE_BEHIND -> "fsync can succeed although a write has failed";
 
+                    case Safety.STRICT_LOCKS -> "two programs can hold the same exclusive lock";
                     case "cluster.quorum-type" -> "both sides of a partition accept writes";
                     default -> "a returning brick is not brought up to date";
                 };

@@ -36,11 +36,16 @@ public final class Safety {
     static final String WRITE_BEHIND = "performance.write-behind";
 
     /**
+     * A brick forgets the locks of a client that it loses. With this option, the client does not
+     * reopen a locked file there, so the holder gets errors before anybody else can get its lock.
+     */
+    static final String STRICT_LOCKS = "client.strict-locks";
+
+    /**
      * The options with which a client sees the changes of another. By default, it keeps attributes
      * and small files for a second, and delays an open. It then fails to open a file that has been
-     * replaced, and reads former contents although it holds the file's lock. The kernel's own
-     * caches stay, because each access takes several times as long without them; the bricks
-     * invalidate them.
+     * replaced, and reads former contents although it holds the file's lock. The bricks invalidate
+     * the kernel's own caches, for the mounts that use them.
      */
     static final Map<String, String> COHERENCE_OPTIONS =
             Map.of(
@@ -72,6 +77,9 @@ public final class Safety {
         if (volume.isOn(WRITE_BEHIND, "on")) {
             missing.put(WRITE_BEHIND, "off");
         }
+        if (!volume.isOn(STRICT_LOCKS, "off")) {
+            missing.put(STRICT_LOCKS, "on");
+        }
         COHERENCE_OPTIONS.forEach(
                 (option, value) -> {
                     if (!value.equals(volume.options().get(option))) {
@@ -79,6 +87,39 @@ public final class Safety {
                     }
                 });
         return missing;
+    }
+
+    /**
+     * Returns the missing options that the servers set by themselves, so that a volume gets those
+     * of a later release. They leave a value that an administrator has set. They also leave a
+     * volume that has been adopted without {@code --fix}, which Gluster's long ping timeout shows.
+     */
+    public static Map<String, String> automaticOptions(Definition volume) {
+        Map<String, String> missing = new TreeMap<>(missingOptions(volume));
+        if (missing.containsKey(PING_TIMEOUT)) {
+            return Map.of();
+        }
+        missing.keySet().removeAll(volume.options().keySet());
+        return missing;
+    }
+
+    /**
+     * Returns whether a node that shuts down must wait, because its brick has changes that another
+     * lacks, and a heal is under way. A heal needs all bricks of the set to end.
+     */
+    public static boolean mustAwaitHeal(Volume volume, String node) {
+        return volume.definition().started()
+                && volume.bricksOn(node).stream()
+                        .filter(own -> !own.arbiter() && volume.report(own).pending() > 0)
+                        .map(volume.definition()::setOf)
+                        .anyMatch(
+                                set -> set.stream().map(volume::report).allMatch(Safety::canHeal));
+    }
+
+    private static boolean canHeal(BrickReport report) {
+        return report.isOnline()
+                && report.stalledFiles().isEmpty()
+                && report.splitFiles().isEmpty();
     }
 
     /**
@@ -123,6 +164,23 @@ public final class Safety {
             }
         }
         return found.stream().distinct().toList();
+    }
+
+    /**
+     * Returns why some nodes must not be removed although their bricks are offline: the copies that
+     * are online lack changes. {@link #objectionsToStop} covers the bricks that are online.
+     */
+    public static List<String> objectionsToForget(Volume volume, Set<String> leaving) {
+        return volume.definition().bricks().stream()
+                .filter(brick -> leaving.contains(volume.node(brick)))
+                .filter(brick -> !brick.arbiter() && !volume.report(brick).isOnline())
+                .filter(brick -> volume.lacksCurrentCopy(volume.definition().setOf(brick)))
+                .map(
+                        brick ->
+                                "%s has the only good copy of volume %s: the others lack its latest changes"
+                                        .formatted(volume.node(brick), volume.name()))
+                .distinct()
+                .toList();
     }
 
     private static Optional<String> objection(Volume volume, Brick brick, Predicate<Brick> stays) {

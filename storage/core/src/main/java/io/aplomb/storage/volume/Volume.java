@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The committed state of a replicated volume. Immutable.
@@ -57,6 +59,27 @@ public record Volume(
     /** Returns the last report of a brick. */
     public BrickReport report(Brick brick) {
         return reports.getOrDefault(brick.name(), BrickReport.of(brick, BrickState.UNKNOWN));
+    }
+
+    /** Returns whether the copies that are online all lack changes, and another copy is offline. */
+    boolean lacksCurrentCopy(List<Brick> set) {
+        Set<String> stale =
+                set.stream()
+                        .map(this::report)
+                        .filter(BrickReport::isOnline)
+                        .flatMap(report -> report.staleBricks().stream())
+                        .collect(Collectors.toSet());
+        List<Brick> copies = set.stream().filter(brick -> !brick.arbiter()).toList();
+        return !stale.isEmpty()
+                && copies.stream().anyMatch(brick -> !report(brick).isOnline())
+                && copies.stream()
+                        .filter(brick -> report(brick).isOnline())
+                        .allMatch(brick -> stale.contains(brick.name()));
+    }
+
+    /** Returns whether all bricks are online. */
+    public boolean isComplete() {
+        return definition.bricks().stream().allMatch(brick -> report(brick).isOnline());
     }
 
     /**

@@ -32,6 +32,7 @@ class VolumeDecisionsTest {
     private static Volume volume(Map<String, String> options, Brick... bricks) {
         Map<String, String> all = new HashMap<>(Safety.TLS_OPTIONS);
         all.put(Safety.WRITE_BEHIND, "off");
+        all.put(Safety.STRICT_LOCKS, "on");
         all.putAll(Safety.COHERENCE_OPTIONS);
         all.putAll(options);
         Definition definition = new Definition("id", true, bricks.length, List.of(bricks), all);
@@ -417,6 +418,39 @@ class VolumeDecisionsTest {
                         "only the offline brick on a has the latest changes, so the changed files cannot be used");
         assertThat(Diagnosis.of(with(stale, A, ONLINE, 3), "", List.of()).state())
                 .hasToString("healing");
+        assertThat(Safety.objectionsToForget(stale, Set.of("a")))
+                .singleElement()
+                .asString()
+                .startsWith("a has the only good copy");
+        assertThat(Safety.objectionsToForget(degraded, Set.of("a"))).isEmpty();
+        assertThat(Safety.objectionsToForget(stale, Set.of("w"))).isEmpty();
+    }
+
+    @Test
+    void shutdown_waitsOnlyForItsOwnChanges_andOnlyWhileTheyCanBeHealed() {
+        Volume healing = with(HEALTHY, A, ONLINE, 7);
+        BrickReport stalled = healing.report(A).withFiles(List.of(), List.of("/f"));
+
+        assertThat(Safety.mustAwaitHeal(healing, "a")).isTrue();
+        assertThat(Safety.mustAwaitHeal(healing, "b")).isFalse();
+        assertThat(Safety.mustAwaitHeal(HEALTHY, "a")).isFalse();
+        assertThat(Safety.mustAwaitHeal(with(HEALTHY, ARBITER, ONLINE, 7), "w")).isFalse();
+        assertThat(Safety.mustAwaitHeal(with(healing, B, BrickState.STOPPED, 0), "a")).isFalse();
+        assertThat(Safety.mustAwaitHeal(with(HEALTHY, A, ONLINE, 7, "/split"), "a")).isFalse();
+        assertThat(Safety.mustAwaitHeal(healing.withReports(List.of(stalled)), "a")).isFalse();
+    }
+
+    @Test
+    void automaticOptions_leaveTheAdministratorsValues_andAnAdoptedVolume() {
+        Map<String, String> options = new HashMap<>(HEALTHY.definition().options());
+        options.remove(Safety.STRICT_LOCKS);
+        options.put(Safety.WRITE_BEHIND, "on");
+        List<Brick> bricks = HEALTHY.definition().bricks();
+
+        assertThat(Safety.automaticOptions(new Definition("id", true, 3, bricks, options)))
+                .isEqualTo(Map.of(Safety.STRICT_LOCKS, "on"));
+        assertThat(Safety.automaticOptions(new Definition("id", true, 3, bricks, Map.of())))
+                .isEmpty();
     }
 
     @Test

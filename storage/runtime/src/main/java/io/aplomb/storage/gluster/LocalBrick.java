@@ -5,6 +5,7 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.FileNodes;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
+import io.aplomb.linux.ResourceLimit;
 import io.aplomb.linux.RunningProcess;
 import io.aplomb.linux.netlink.TcpSockets;
 import io.aplomb.storage.program.FixedPath;
@@ -14,6 +15,7 @@ import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.BrickState;
 import io.aplomb.storage.volume.DiskFault;
 import io.aplomb.storage.volume.Protection;
+import io.aplomb.storage.volume.Reserve;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -64,6 +66,12 @@ public record LocalBrick(String volume, Brick brick) {
     private static final Pattern MISSED =
             Pattern.compile("(?m)^trusted\\.afr\\.[^=]+=0x0*[1-9a-f]");
 
+    /** The places of the system, the cluster's state and the databases. */
+    private static final List<Path> SYSTEM_DIRECTORIES =
+            Stream.of("/", "/var/lib/aplomb", "/var/lib/postgresql", "/var/lib/mysql")
+                    .map(Path::of)
+                    .toList();
+
     private static final int GFID_LENGTH = 36;
     private static final String TCP_ESTABLISHED = "01";
     private static final int LOCAL_ADDRESS_FIELD = 1;
@@ -93,7 +101,7 @@ public record LocalBrick(String volume, Brick brick) {
                 process().isPresent() ? BrickState.ONLINE : BrickState.STOPPED,
                 pending(),
                 disk.getTotalSpace(),
-                disk.getUsableSpace(),
+                reserve().map(Reserve::roomBytes).orElse(disk.getUsableSpace()),
                 List.of(),
                 List.of(),
                 protections(),
@@ -101,6 +109,38 @@ public record LocalBrick(String volume, Brick brick) {
                 0,
                 FileNodes.usedInodesPercent(BrickFiles.bytes(root())),
                 Set.of());
+    }
+
+    /** Returns the reserve, if the brick has contents and is not on a disk of its own. */
+    private Optional<Reserve> reserve() throws IOException {
+        Mounts mounts = Mounts.read();
+        Mounts.Mount own = mounts.containing(root().toRealPath()).orElseThrow();
+        // An overlay, as in a container or a lab, does not show its disk.
+        boolean shared =
+                own.type().equals("overlay")
+                        || SYSTEM_DIRECTORIES.stream()
+                                .flatMap(each -> mounts.containing(each).stream())
+                                .anyMatch(each -> each.device().equals(own.device()));
+        if (brick.arbiter() || !shared) {
+            return Optional.empty();
+        }
+        FileStore disk = Files.getFileStore(root());
+        return Optional.of(new Reserve(disk.getTotalSpace(), disk.getUsableSpace()));
+    }
+
+    /**
+     * Keeps the brick's process out of the {@link Reserve}. Call it once a second.
+     *
+     * @param healing whether another brick may have changes for this one
+     */
+    public void limitFileSize(boolean healing) throws IOException {
+        Optional<RunningProcess> process = process();
+        Optional<Reserve> reserve = process.isPresent() ? reserve() : Optional.empty();
+        if (reserve.isPresent()) {
+            // Gluster's threads block SIGXFSZ, so the write only fails.
+            ResourceLimit.FILE_BYTES.setFor(
+                    process.orElseThrow().pid(), reserve.get().fileLimitBytes(healing));
+        }
     }
 
     /**

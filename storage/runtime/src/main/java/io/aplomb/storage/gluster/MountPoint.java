@@ -3,6 +3,8 @@ package io.aplomb.storage.gluster;
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.FileNodes;
+import io.aplomb.linux.ProcessStatus;
+import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
 import io.aplomb.storage.program.FixedPath;
@@ -15,6 +17,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,13 +38,27 @@ public record MountPoint(Path directory) {
      * No entry can have this name, so the mount has no virtual directory {@code .meta}, which shows
      * the volume's internal password to every user.
      */
-    private static final String NO_META = "xlator-option=meta-autoload.meta-dir-name=/";
+    private static final String NO_META = "--xlator-option=meta-autoload.meta-dir-name=/";
 
     /**
      * The number of files that the client remembers. A backup must look up each other file on all
      * bricks, which takes five times as long. The default is 65,536.
      */
-    private static final String INODE_LIMIT = "lru-limit=200000";
+    private static final String INODE_LIMIT = "--lru-limit=200000";
+
+    /**
+     * With {@code sync}, the kernel marks each write, and the bricks flush it before they answer.
+     * Gluster has no option that flushes a file when it is closed.
+     */
+    private static final String KERNEL_OPTIONS = "--fuse-mountopts=nosuid,nodev,sync";
+
+    /**
+     * The options that turn off the kernel's caches of contents and attributes. A brick invalidates
+     * those only after a write, and a lock does not wait for that. The page cache also splits an
+     * append at the end of a page, so that another machine's append can come between the parts.
+     */
+    private static final List<String> UNCACHED =
+            List.of("--direct-io-mode=enable", "--attribute-timeout=0");
 
     /**
      * Any user can make the client write its statistics here, by setting the extended attribute
@@ -93,12 +111,47 @@ public record MountPoint(Path directory) {
         return false;
     }
 
-    /** Returns the client process that serves the mount. */
-    public Optional<RunningProcess> client() throws IOException {
+    /** Returns the mounts of volumes on this directory. Each one covers those before it. */
+    List<Mounts.Mount> layers() throws IOException {
+        return Mounts.read().all().stream()
+                .filter(each -> each.directory().equals(directory) && each.type().equals(TYPE))
+                .toList();
+    }
+
+    /** Returns the client processes, the oldest first. */
+    private List<RunningProcess> clients() throws IOException {
         return Program.processes("glusterfs").stream()
                 .filter(each -> !each.commandLine().isEmpty())
                 .filter(each -> Path.of(each.commandLine().getLast()).equals(directory))
-                .findFirst();
+                .sorted(Comparator.comparingLong(MountPoint::startTicks))
+                .toList();
+    }
+
+    private static long startTicks(RunningProcess process) {
+        return ProcessTable.status(process.pid()).map(ProcessStatus::startTicks).orElse(0L);
+    }
+
+    /**
+     * Returns the client process that serves the mount. There is none if the client of any layer
+     * has died, because nothing shows to which layer the others belong.
+     */
+    public Optional<RunningProcess> client() throws IOException {
+        long needed = layers().stream().map(Mounts.Mount::device).distinct().count();
+        List<RunningProcess> clients = clients();
+        return clients.size() < Math.max(1, needed)
+                ? Optional.empty()
+                : Optional.of(clients.getLast());
+    }
+
+    /**
+     * Returns whether Aplomb has started a client with other options than it would use now. It is
+     * false while the directory is read-only, since a new mount would end that protection.
+     */
+    public boolean isOutdated(RunningProcess client, boolean cached) throws IOException {
+        List<String> line = client.commandLine();
+        return line.contains(NO_META)
+                && !(line.contains(KERNEL_OPTIONS) && line.containsAll(UNCACHED) != cached)
+                && Mounts.read().at(directory).filter(top -> !top.readOnly()).isPresent();
     }
 
     /**
@@ -145,25 +198,33 @@ public record MountPoint(Path directory) {
      * Makes the bare directory immutable, so that not even root can write into it while nothing is
      * mounted, and mounts the volume.
      *
+     * <p>If the volume is mounted already, the new mount covers the former one, which goes on
+     * serving the files that are open. No access fails meanwhile. {@code mount.glusterfs} refuses
+     * that, so the client is started directly.
+     *
      * @param hosts the servers to ask for the definition, in order
+     * @param cached whether the kernel may cache contents and attributes
      */
-    public void mount(String volume, List<String> hosts) throws IOException, InterruptedException {
+    public void mount(String volume, List<String> hosts, boolean cached)
+            throws IOException, InterruptedException {
+        int covered = layers().size();
         Files.createDirectories(directory);
         protect(true);
         Files.setPosixFilePermissions(
                 Files.createDirectories(STATISTICS), PosixFilePermissions.fromString("rwx------"));
-        String others = String.join(":", hosts.subList(1, hosts.size()));
+        List<String> arguments = new ArrayList<>(cached ? List.of() : UNCACHED);
+        arguments.addAll(List.of(NO_META, INODE_LIMIT, KERNEL_OPTIONS, "--process-name", "fuse"));
+        hosts.forEach(host -> arguments.add("--volfile-server=" + host));
+        arguments.addAll(List.of("--volfile-id=/" + volume, directory.toString()));
         try {
-            Program.MOUNT_GLUSTERFS.run(
-                    hosts.getFirst() + ":/" + volume,
-                    directory.toString(),
-                    "-o",
-                    "nosuid,nodev,"
-                            + NO_META
-                            + ","
-                            + INODE_LIMIT
-                            + (others.isEmpty() ? "" : ",backup-volfile-servers=" + others));
+            Program.GLUSTERFS.run(arguments.toArray(String[]::new));
+            // The client can still fail after it has detached itself.
+            Program.STAT.run(directory.toString());
+            if (layers().size() <= covered) {
+                throw new IOException("the client has exited");
+            }
         } catch (IOException failed) {
+            detach(covered);
             String reason =
                     GlusterLog.ofMount(directory)
                             .tlsFailure(Instant.now())
@@ -178,15 +239,30 @@ public record MountPoint(Path directory) {
 
     /** Unmounts the volume. Processes that still use it receive errors from then on. */
     public void unmount() throws IOException, InterruptedException {
-        Optional<RunningProcess> client = client();
-        if (Program.UMOUNT.attempt(List.of("--no-canonicalize", directory.toString())).status()
-                != 0) {
-            Program.UMOUNT.run("--no-canonicalize", "--lazy", directory.toString());
-            if (client.isPresent()) {
-                Processes.signal(client.get().pid(), ChildProcess.SIGKILL);
+        if (layers().size() > 1
+                || Program.UMOUNT
+                                .attempt(List.of("--no-canonicalize", directory.toString()))
+                                .status()
+                        != 0) {
+            List<RunningProcess> clients = clients();
+            detach(0);
+            if (!layers().isEmpty()) {
+                throw new IOException("cannot unmount " + directory);
+            }
+            for (RunningProcess client : clients) {
+                Processes.signal(client.pid(), ChildProcess.SIGKILL);
             }
         }
         protect(true); // a volume that was mounted by hand has left it writable
+    }
+
+    /** Detaches all but the first layers. An attempt fails if an exiting client has been faster. */
+    private void detach(int kept) throws IOException, InterruptedException {
+        for (int left = layers().size(); left > kept && layers().size() > kept; left--) {
+            var _ =
+                    Program.UMOUNT.attempt(
+                            List.of("--no-canonicalize", "--lazy", directory.toString()));
+        }
     }
 
     /**

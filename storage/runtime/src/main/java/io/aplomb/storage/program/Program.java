@@ -20,7 +20,6 @@ public enum Program {
     GLUSTER("gluster", "glusterfs-server"),
     GLUSTERD("glusterd", "glusterfs-server"),
     GLUSTERFS("glusterfs", "glusterfs-client"),
-    MOUNT_GLUSTERFS("mount.glusterfs", "glusterfs-client"),
     GANESHA("ganesha.nfsd", "nfs-ganesha-gluster"),
     RPCBIND("rpcbind", "rpcbind"),
     GETFATTR("getfattr", "attr"),
@@ -28,6 +27,8 @@ public enum Program {
     DRBDADM("drbdadm", "drbd-utils"),
     DRBDSETUP("drbdsetup", "drbd-utils"),
     FIND("find", "findutils"),
+    FINDMNT("findmnt", "util-linux"),
+    STAT("stat", "coreutils"),
     SH("sh", "dash"),
     UMOUNT("umount", "mount"),
     SYSTEMCTL("systemctl", "systemd");

@@ -35,7 +35,9 @@ class VolumeTest {
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
             filesThatABrickHasLostAreRestored(lab);
             changedFileIsReadOnTheOtherMachine(lab);
+            appendsOfTwoMachinesAreNotMixed(lab);
             FileChecker files = lab.startWriters();
+            otherOptionsNeedNoUnmount(lab);
             lab.awaitHealthy();
             hungMountIsReplacedAndPausedBrickIsNot(lab);
             standbyProtectsTheMountPointAndTheLastCopy(lab);
@@ -119,6 +121,47 @@ class VolumeTest {
         }
     }
 
+    private static void appendsOfTwoMachinesAreNotMixed(VolumeLab lab) throws Exception {
+        lab.sh("fs1", "mkdir %1$s/logs; : >%1$s/logs/both".formatted(MOUNT));
+        String append =
+                "cd %s/logs; for i in $(seq 100); do printf '%%0700d\\n' $i >>both; done"
+                        .formatted(MOUNT);
+        lab.sh("fs2", "(%s; touch ended) </dev/null >/dev/null 2>&1 &".formatted(append));
+        lab.sh("fs1", append);
+        lab.await(
+                "fs2 has appended its lines",
+                () -> lab.trySh("fs1", "ls %s/logs/ended".formatted(MOUNT)).exitCode() == 0);
+        assertThat(lab.sh("fs1", "cat %s/logs/both".formatted(MOUNT)).lines())
+                .hasSize(200)
+                .allMatch(line -> line.length() == 700);
+        // The settings with which a closed file survives a power failure.
+        assertThat(lab.sh("fs1", "findmnt -no OPTIONS " + MOUNT)).contains(",sync,");
+        assertThat(lab.sh("fs2", "lsattr -ld %s/logs".formatted(BRICK)))
+                .contains("Synchronous_Directory_Updates");
+    }
+
+    /** The writers go on meanwhile, and a descriptor of the covered mount stays valid. */
+    private static void otherOptionsNeedNoUnmount(VolumeLab lab) throws Exception {
+        String clients = "pgrep -af '^/usr/sbin/glusterfs .*/srv/files$'";
+        lab.sh(
+                "fs1",
+                "(exec 3>%s/logs/kept; until [ -e /run/covered ]; do sleep 0.1; done; echo valid >&3) </dev/null >/dev/null 2>&1 &"
+                        .formatted(MOUNT));
+        lab.pcs("resource meta files cache=true");
+        for (String server : List.of("fs1", "fs2")) {
+            lab.await(
+                    server + " has a second mount",
+                    () -> lab.sh(server, "grep -c fuse.glusterfs /proc/mounts").equals("2\n"));
+        }
+        lab.sh("fs1", "touch /run/covered");
+        lab.await(
+                "the former mount has written",
+                () -> lab.sh("fs2", "cat %s/logs/kept".formatted(MOUNT)).equals("valid\n"));
+        assertThat(lab.sh("fs1", clients).lines())
+                .anyMatch(line -> line.contains("--direct-io-mode"))
+                .anyMatch(line -> !line.contains("--direct-io-mode"));
+    }
+
     private static void hungMountIsReplacedAndPausedBrickIsNot(VolumeLab lab) throws Exception {
         String brick = lab.sh("fs1", "pgrep -x glusterfsd");
         lab.sh("fs2", "kill -STOP $(pgrep -f '^/usr/sbin/glusterfs .*/srv/files$')");
@@ -139,7 +182,11 @@ class VolumeTest {
         lab.signalBrick("fs2", "files", "KILL");
         lab.awaitAlert("files", "a brick is down");
         lab.awaitWrite("fs1");
-        for (String command : List.of("pcs node standby fs1", "pcs cluster stop")) {
+        for (String command :
+                List.of(
+                        "pcs node standby fs1",
+                        "pcs cluster stop",
+                        "pcs cluster node remove fs1")) {
             assertThat(lab.ask(command).errors())
                     .contains("Error: fs1 has the only good copy of volume files");
         }

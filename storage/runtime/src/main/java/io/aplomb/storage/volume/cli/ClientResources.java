@@ -63,15 +63,12 @@ final class ClientResources {
         }
     }
 
-    static String exportName(String volume) {
-        return volume + "-nfs";
-    }
-
     /** Returns the resources that export and mount a volume, as far as they exist. */
     static List<String> of(VolumeCall call, String volume) {
         List<String> found = new ArrayList<>();
-        if (call.configured().has(exportName(volume), VolumeResources.EXPORT_AGENT)) {
-            found.add(exportName(volume));
+        if (call.configured()
+                .has(VolumeResources.exportName(volume), VolumeResources.EXPORT_AGENT)) {
+            found.add(VolumeResources.exportName(volume));
         }
         if (call.configured().has(volume, VolumeResources.MOUNT_AGENT)) {
             found.add(volume);
@@ -81,7 +78,7 @@ final class ClientResources {
 
     static int export(VolumeCall call) throws CommandFailure, IOException, InterruptedException {
         String name = call.operand(0);
-        String resource = exportName(call.volume(name).name());
+        String resource = VolumeResources.exportName(call.volume(name).name());
         List<String> nodes = call.nodes(call.required(ON));
         String clients = call.required("--clients");
         if (!ExportAgent.isClientList(clients)) {

@@ -6,6 +6,7 @@ import io.aplomb.storage.volume.BrickState;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.VolumeEngine;
 import io.aplomb.storage.volume.VolumeSpec;
+import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,6 +18,8 @@ final class CreateCommand {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]{0,31}");
 
     private static final String NO_ARBITER = "--no-arbiter";
+
+    private static final String CACHE = "--cache";
 
     private CreateCommand() {}
 
@@ -51,7 +54,13 @@ final class CreateCommand {
                         call.arguments().has(NO_ARBITER),
                         ClientResources.Mount.of(call, call.operand(0))
                                 .map(each -> new VolumeSpec.Mount(each.directory(), each.nodes())));
+        if (call.arguments().has(CACHE) && spec.mount().isEmpty()) {
+            throw CommandFailure.because("--cache goes with --mount and --on");
+        }
         call.accept(new LocalVolumeAdmin(call).ensure(spec));
+        if (call.arguments().has(CACHE)) {
+            call.pcs("resource meta %s %s=true".formatted(spec.name(), VolumeResources.CACHE));
+        }
         return call.finish(spec.name());
     }
 

@@ -19,27 +19,34 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The program {@code pcs}, with a check before {@code node standby} and {@code cluster stop}:
- * unless {@code --force} is given, they do not take a node out of service that a volume cannot do
- * without. Thread-safe.
+ * The program {@code pcs}, with a check before {@code node standby}, {@code cluster stop} and
+ * {@code cluster node remove}: unless {@code --force} is given, they do not take a node out of
+ * service that a volume cannot do without. Thread-safe.
  */
 public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
     private static final String FORCE = "--force";
     private static final Set<String> GUARDED =
-            Set.of("node standby", "cluster standby", "cluster stop");
+            Set.of(
+                    "node standby",
+                    "cluster standby",
+                    "cluster stop",
+                    "cluster node remove",
+                    "cluster node delete");
 
     @Override
     public int run(ToolCall call) throws CommandFailure, InterruptedException {
         List<String> line = call.arguments();
         List<String> operands = line.stream().filter(each -> !each.startsWith("-")).toList();
-        if (operands.size() < 2
-                || !GUARDED.contains(operands.get(0) + ' ' + operands.get(1))
+        String command = String.join(" ", operands) + ' ';
+        if (GUARDED.stream().noneMatch(each -> command.startsWith(each + ' '))
                 || line.contains("--help")) {
             return pcs.run(call);
         }
+        boolean removal = operands.get(1).equals("node");
         // With --all, the administrator is stopping the clients as well.
         if (!line.contains("--all")) {
-            List<String> objections = objections(call, operands.subList(2, operands.size()));
+            List<String> objections =
+                    objections(call, operands.subList(removal ? 3 : 2, operands.size()), removal);
             if (!objections.isEmpty() && !line.contains(FORCE)) {
                 List<String> reasons = new ArrayList<>(objections);
                 reasons.add(
@@ -51,12 +58,12 @@ public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
         // In pcs, standby has no such option.
         List<String> passed =
                 line.stream()
-                        .filter(each -> !each.equals(FORCE) || operands.get(1).equals("stop"))
+                        .filter(each -> !each.equals(FORCE) || !operands.get(1).equals("standby"))
                         .toList();
         return pcs.run(new ToolCall(call.caller(), passed, call.cluster()));
     }
 
-    private List<String> objections(ToolCall call, List<String> named) {
+    private List<String> objections(ToolCall call, List<String> named, boolean removal) {
         ClusterNode node;
         try {
             node = call.cluster().node();
@@ -68,6 +75,9 @@ public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
                 named.stream()
                         .filter(each -> node.state().membership().find(each).isPresent())
                         .toList();
+        if (removal && members.isEmpty()) {
+            return List.of();
+        }
         Set<String> leaving = members.isEmpty() ? Set.of(node.self()) : Set.copyOf(members);
         Set<String> resting = new VolumeResources(node.state()).restingNodes();
         List<String> found = new ArrayList<>();
@@ -75,6 +85,9 @@ public record StopGuard(ServerClient peers, Tool pcs) implements Tool {
             if (!Collections.disjoint(known.nodes(), leaving)) {
                 Volume volume = peers.observe(known, node.state()::isUp);
                 found.addAll(Safety.objectionsToStop(volume, leaving, resting));
+                if (removal) {
+                    found.addAll(Safety.objectionsToForget(volume, leaving));
+                }
                 leaving.stream()
                         .filter(node.state()::isUp)
                         .filter(

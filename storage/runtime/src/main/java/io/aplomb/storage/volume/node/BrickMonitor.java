@@ -11,7 +11,6 @@ import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -71,9 +70,8 @@ final class BrickMonitor {
         Path root = Path.of(brick.path());
         OptionalLong before = completedRequests;
         completedRequests =
-                Mounts.read().all().reversed().stream()
-                        .filter(mount -> root.startsWith(mount.directory()))
-                        .max(Comparator.comparingInt(mount -> mount.directory().getNameCount()))
+                Mounts.read()
+                        .containing(root)
                         .map(mount -> Disks.completedRequests(mount.device()))
                         .orElse(OptionalLong.empty());
         // A device that completes requests needs no flush to show that it works.

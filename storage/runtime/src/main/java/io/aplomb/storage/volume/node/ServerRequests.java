@@ -5,6 +5,7 @@ import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.gluster.BrickFiles;
 import io.aplomb.storage.gluster.BrickRepair;
+import io.aplomb.storage.gluster.DurableNames;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Ganesha;
 import io.aplomb.storage.gluster.Gluster;
@@ -134,7 +135,7 @@ record ServerRequests(
     }
 
     private static void checkMount(ServerClient.VolumePath mount) throws IOException {
-        refuse(Program.MOUNT_GLUSTERFS.absence());
+        refuse(Program.GLUSTERFS.absence());
         refuse(new MountPoint(Path.of(mount.path())).obstacle(mount.volume()));
     }
 
@@ -143,7 +144,8 @@ record ServerRequests(
                 Glusterd.version(name) > 0 ? Optional.of(start()) : Optional.empty());
     }
 
-    private static Optional<String> brickObstacle(Path brick, boolean ownDisk) throws IOException {
+    private static Optional<String> brickObstacle(Path brick, boolean ownDisk)
+            throws IOException, InterruptedException {
         Path parent = Objects.requireNonNull(brick.getParent());
         Path disk = Objects.requireNonNull(parent.getParent());
         if (Program.GLUSTERD.absence().isPresent()) {
@@ -180,13 +182,15 @@ record ServerRequests(
         LocalBrick.prepareParent(path);
     }
 
-    private static void createEmpty(ServerClient.NewBrick brick) throws IOException {
+    private static void createEmpty(ServerClient.NewBrick brick)
+            throws IOException, InterruptedException {
         refuse(diskObstacle(FixedPath.existingAncestor(brick.path()), brick.ownDisk()));
         LocalBrick.prepareParent(brick.path());
         Files.createDirectories(brick.path());
     }
 
-    private static Optional<String> diskObstacle(Path disk, boolean ownDisk) throws IOException {
+    private static Optional<String> diskObstacle(Path disk, boolean ownDisk)
+            throws IOException, InterruptedException {
         if (ownDisk
                 && Files.getAttribute(disk, "unix:dev")
                         .equals(Files.getAttribute(Path.of("/"), "unix:dev"))) {
@@ -195,8 +199,10 @@ record ServerRequests(
                             .formatted(disk));
         }
         String type = Files.isDirectory(disk) ? Files.getFileStore(disk).type() : "";
-        return Optional.of("%s is on %s, and not on a local disk".formatted(disk, type))
-                .filter(_ -> type.matches("tmpfs|ramfs|fuse.*|nfs.*|cifs"));
+        return type.matches("tmpfs|ramfs|fuse.*|nfs.*|cifs")
+                ? Optional.of("%s is on %s, and not on a local disk".formatted(disk, type))
+                : DurableNames.obstacle(
+                        Files.exists(disk) ? disk : FixedPath.existingAncestor(disk));
     }
 
     private static String start() throws IOException, InterruptedException {

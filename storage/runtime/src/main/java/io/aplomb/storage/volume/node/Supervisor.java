@@ -36,6 +36,9 @@ final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
     private static final long INTERVAL_MS = 1_000;
 
+    /** Each attempt takes Gluster's lock on all servers. */
+    private static final long OPTIONS_RETRY_MS = 60_000;
+
     private final String name;
     private final Supplier<Optional<ClusterNode>> nodes;
     private final ServerClient peers;
@@ -48,6 +51,7 @@ final class Supervisor {
     private final Comparisons comparisons;
     private final Loop comparing;
 
+    private final BrickDurability durability = new BrickDurability();
     private final StaleBricks staleBricks = new StaleBricks();
 
     /** Finds the stale bricks. The main loop may then be waiting for the server that is lost. */
@@ -62,6 +66,7 @@ final class Supervisor {
     private final Map<String, BrickWatch> watches = new HashMap<>();
     private BrickWatch healDaemonWatch = new BrickWatch(SystemClock.nowMs());
     private final Map<String, String> failures = new HashMap<>();
+    private long nextOptionsMs = SystemClock.nowMs();
 
     private Supervisor(
             String name,
@@ -120,10 +125,18 @@ final class Supervisor {
         return comparisons;
     }
 
+    /** Returns what keeps this machine's bricks from being durable. */
+    List<String> problems() {
+        return durability.problems();
+    }
+
     private void compare() throws InterruptedException {
         Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
         Optional<Volume> volume = store.flatMap(each -> each.find(name));
         if (volume.isPresent()) {
+            for (Brick brick : volume.get().bricksOn(store.orElseThrow().node().self())) {
+                durability.check(new LocalBrick(name, brick));
+            }
             comparisons.check(store.orElseThrow(), volume.get());
         }
     }
@@ -157,6 +170,18 @@ final class Supervisor {
             monitors.computeIfAbsent(brick, _ -> new BrickMonitor(volume, brick))
                     .check(store, volume);
         }
+        for (Brick brick : volume.bricksOn(self)) {
+            if (!volume.report(brick).state().lacksDisk()) {
+                new LocalBrick(name, brick).limitFileSize(mayBeHealed(volume, brick));
+            }
+        }
+    }
+
+    private static boolean mayBeHealed(Volume volume, Brick brick) {
+        List<Brick> set = volume.definition().setOf(brick);
+        return set.stream().allMatch(each -> volume.report(each).isOnline())
+                && set.stream()
+                        .anyMatch(each -> !each.equals(brick) && volume.report(each).pending() > 0);
     }
 
     private void round() throws InterruptedException {
@@ -200,6 +225,9 @@ final class Supervisor {
                     "free the space of deleted files",
                     () -> freeDeletedFiles(volume, local, report, watch));
         }
+        if (restingNodes.isEmpty() && volume.nodes().getFirst().equals(self)) {
+            attempt("set the safe options", () -> setOptions(store.reachable(volume)));
+        }
         boolean needsHealDaemon =
                 !resting
                         && volume.definition().healsItself()
@@ -226,6 +254,18 @@ final class Supervisor {
         } else if (volume.hasManagementTls() && !GlusterTls.isEnabled()) {
             // The operating system may have started one.
             tls.enable();
+        }
+    }
+
+    private void setOptions(Volume volume) throws IOException, InterruptedException {
+        Map<String, String> options = Safety.automaticOptions(volume.definition());
+        if (!options.isEmpty()
+                && SystemClock.nowMs() >= nextOptionsMs
+                && Glusterd.version(name) == volume.version()
+                && volume.isComplete()) {
+            nextOptionsMs = SystemClock.nowMs() + OPTIONS_RETRY_MS;
+            LOG.info("{}: setting {}", name, options);
+            Gluster.LOCAL.set(name, options);
         }
     }
 

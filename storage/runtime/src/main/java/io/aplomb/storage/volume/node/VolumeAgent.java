@@ -62,7 +62,7 @@ public final class VolumeAgent implements ResourceAgent {
         if (validate(context) instanceof Failure invalid) {
             return invalid;
         }
-        Optional<String> absence = Program.MOUNT_GLUSTERFS.absence();
+        Optional<String> absence = Program.GLUSTERFS.absence();
         if (absence.isPresent()) {
             return Failure.of(Failure.Kind.NOT_INSTALLED, absence.get());
         }
@@ -72,13 +72,13 @@ public final class VolumeAgent implements ResourceAgent {
             if (point.client().isPresent()) {
                 return ActionResult.DONE;
             }
-            point.unmount();
+            volumes.unmount(point);
         }
         Optional<String> obstacle = point.obstacle(name);
         if (obstacle.isPresent()) {
             return Failure.error(obstacle.get());
         }
-        point.mount(name, volumes.prepareClient(name));
+        volumes.mount(name, point);
         return ActionResult.DONE;
     }
 
@@ -86,7 +86,7 @@ public final class VolumeAgent implements ResourceAgent {
     public ActionResult stop(AgentContext context) throws IOException, InterruptedException {
         Optional<MountPoint> point = mountPoint(context.call());
         if (point.isPresent() && point.get().isMounted(context.call().resource())) {
-            point.get().unmount();
+            volumes.unmount(point.get());
         }
         return ActionResult.DONE;
     }

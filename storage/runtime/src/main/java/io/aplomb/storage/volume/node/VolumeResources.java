@@ -22,6 +22,12 @@ public record VolumeResources(ClusterState state) {
     /** The agent that exports a volume by NFS. */
     public static final String EXPORT_AGENT = "VolumeExport";
 
+    /**
+     * The meta attribute of a mount with which the administrator chooses the kernel's caches. It is
+     * no parameter, because a change of one would unmount the volume on all nodes at once.
+     */
+    public static final String CACHE = "cache";
+
     private static Stream<Element> descendants(Element element) {
         return Stream.concat(
                 Stream.of(element),
@@ -55,6 +61,25 @@ public record VolumeResources(ClusterState state) {
     /** Returns the directory on which the cluster mounts a volume. */
     public Optional<String> directory(String volume) {
         return parameter(volume, MOUNT_AGENT, "directory");
+    }
+
+    /**
+     * Returns whether the mounts of a volume use the kernel's caches. They do so by choice, or if
+     * the cluster has no second client whose changes they could hide.
+     */
+    boolean isCached(String volume) {
+        boolean chosen =
+                primitive(volume, MOUNT_AGENT)
+                        .flatMap(each -> NameValues.first(each.children("meta_attributes"), CACHE))
+                        .filter(VolumeResources::isTrue)
+                        .isPresent();
+        return chosen
+                || (allowedNodes(volume).size() == 1 && !has(exportName(volume), EXPORT_AGENT));
+    }
+
+    /** Returns the name of the resource that exports a volume. */
+    public static String exportName(String volume) {
+        return volume + "-nfs";
     }
 
     /** Returns a parameter of a resource that has a built-in agent. */

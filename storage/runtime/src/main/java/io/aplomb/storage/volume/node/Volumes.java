@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +44,9 @@ public final class Volumes implements AutoCloseable {
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
     private final LostMachines lost = new LostMachines(() -> nodes.get());
     private final Map<MountPoint, MountMonitor> mounts = new HashMap<>(); // guarded by this
+
+    /** Keeps a mount from being covered while the cluster makes or removes it. */
+    private final Lock mounting = new ReentrantLock();
 
     private volatile @Nullable Loop loop;
     private long rounds; // guarded by this
@@ -94,7 +99,7 @@ public final class Volumes implements AutoCloseable {
                 : INTERVAL_MS;
     }
 
-    private synchronized void follow(ServerClient peers) throws IOException {
+    private synchronized void follow(ServerClient peers) throws IOException, InterruptedException {
         if (loop == null) {
             return;
         }
@@ -109,25 +114,34 @@ public final class Volumes implements AutoCloseable {
         }
     }
 
-    private void checkMounts(VolumeStore store) throws IOException {
+    private void checkMounts(VolumeStore store) throws IOException, InterruptedException {
         VolumeResources resources = new VolumeResources(store.node().state());
-        NodeSession session = store.node().state().session(store.node().self());
+        String self = store.node().self();
+        NodeSession session = store.node().state().session(self);
         Set<String> unmanaged = session == null ? Set.of() : session.terms().unguarded();
-        List<MountPoint> points =
-                store.all().stream()
-                        .map(Volume::name)
-                        .filter(
-                                name ->
-                                        !unmanaged.contains(name)
-                                                && resources
-                                                        .runningOn(name)
-                                                        .contains(store.node().self()))
-                        .flatMap(name -> resources.directory(name).stream())
+        Map<MountPoint, Volume> points = new HashMap<>();
+        for (Volume volume : store.all()) {
+            String name = volume.name();
+            if (!unmanaged.contains(name) && resources.runningOn(name).contains(self)) {
+                resources
+                        .directory(name)
                         .map(directory -> new MountPoint(Path.of(directory).normalize()))
-                        .toList();
-        mounts.keySet().retainAll(points);
-        for (MountPoint point : points) {
-            mounts.computeIfAbsent(point, MountMonitor::new).killIfHung();
+                        .ifPresent(point -> points.put(point, store.reachable(volume)));
+            }
+        }
+        mounts.keySet().retainAll(points.keySet());
+        for (Map.Entry<MountPoint, Volume> each : points.entrySet()) {
+            MountMonitor monitor = mounts.computeIfAbsent(each.getKey(), MountMonitor::new);
+            Volume volume = each.getValue();
+            monitor.killIfHung();
+            // Until a new client has reached the bricks, the accesses wait for it.
+            if (volume.isComplete() && mounting.tryLock()) {
+                try {
+                    monitor.coverIfOutdated(volume, resources.isCached(volume.name()));
+                } finally {
+                    mounting.unlock();
+                }
+            }
         }
     }
 
@@ -171,6 +185,41 @@ public final class Volumes implements AutoCloseable {
             tls.enable();
         }
         return store.reachable(volume).hosts();
+    }
+
+    void mount(String name, MountPoint point) throws IOException, InterruptedException {
+        List<String> hosts = prepareClient(name);
+        boolean cached = new VolumeResources(awaitStore().node().state()).isCached(name);
+        mounting.lockInterruptibly();
+        try {
+            point.mount(name, hosts, cached);
+        } finally {
+            mounting.unlock();
+        }
+    }
+
+    void unmount(MountPoint point) throws IOException, InterruptedException {
+        mounting.lockInterruptibly();
+        try {
+            point.unmount();
+        } finally {
+            mounting.unlock();
+        }
+    }
+
+    /**
+     * Waits until the heals have ended for which this machine has the only good copy. It returns at
+     * once after {@link #close}, as in a restart of the daemon.
+     */
+    public void awaitHeals() {
+        if (loop != null) {
+            nodes.get().map(VolumeStore::new).map(Handover::new).ifPresent(Handover::await);
+        }
+    }
+
+    /** Returns what the administrator must correct on this machine. It does not block. */
+    public List<String> problems() {
+        return supervisors.values().stream().flatMap(each -> each.problems().stream()).toList();
     }
 
     /** Adds the handlers of the requests that {@link ServerClient} sends. */
