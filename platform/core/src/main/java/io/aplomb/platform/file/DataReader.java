@@ -119,7 +119,8 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 value.text("mount").orElse(""),
                 value.text("disk").orElse(""),
                 value.flag("root-disk", false),
-                value.text("owner"));
+                value.text("owner"),
+                value.flag("cache", false));
     }
 
     List<String> fileServers(Value parent, String key) {

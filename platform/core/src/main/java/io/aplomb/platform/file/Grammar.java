@@ -227,6 +227,10 @@ final class Grammar {
                             new Flag(),
                             "Accepts a directory on the root file system. Default: false."),
                     optional(
+                            "cache",
+                            new Flag(),
+                            "Lets the machines cache files, although an update under a lock can then be lost, and appended lines can be mixed. Default: false."),
+                    optional(
                             "owner",
                             WORD,
                             "An account that owns the whole directory. Default: each application has its own directory in it."));

@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param disk the directory on which each server has mounted its disk
  * @param rootDisk whether that may be on the root file system
  * @param owner the account that owns the whole directory, which all applications then use
+ * @param cache whether the mounts may use the kernel's caches
  */
 public record SharedFiles(
-        List<String> on, String mount, String disk, boolean rootDisk, Optional<String> owner) {
+        List<String> on, String mount, String disk, boolean rootDisk, Optional<String> owner, boolean cache) {
     /** The name of the volume. */
     public static final String VOLUME = "files";
 
@@ -40,10 +41,10 @@ public record SharedFiles(
 
     /** Returns a copy with other servers. */
     public SharedFiles movedTo(List<String> machines) {
-        return new SharedFiles(machines, mount, disk, rootDisk, owner);
+        return new SharedFiles(machines, mount, disk, rootDisk, owner, cache);
     }
 
     SharedFiles onRootDisk() {
-        return new SharedFiles(on, mount, "/srv", true, owner);
+        return new SharedFiles(on, mount, "/srv", true, owner, cache);
     }
 }

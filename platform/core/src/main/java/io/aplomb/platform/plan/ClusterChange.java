@@ -1,5 +1,6 @@
 package io.aplomb.platform.plan;
 
+import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
@@ -245,6 +246,24 @@ public sealed interface ClusterChange {
         @Override
         public List<List<String>> commands() {
             return command("resource", "move", id);
+        }
+    }
+
+    /** Chooses whether the mounts of the shared files use the kernel's caches. */
+    record CacheFiles(boolean on) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return command("resource", "meta", SharedFiles.VOLUME, "cache=" + (on ? "true" : ""));
+        }
+
+        /** Returns whether a CIB has this choice. */
+        boolean isIn(Element cib) {
+            return on
+                    == cib.childOrEmpty("configuration").childOrEmpty("resources").children("clone").stream()
+                            .flatMap(clone -> clone.children("primitive").stream())
+                            .filter(each -> each.id().equals(SharedFiles.VOLUME))
+                            .flatMap(each -> NameValues.first(each.children("meta_attributes"), "cache").stream())
+                            .anyMatch("true"::equals);
         }
     }
 

@@ -249,6 +249,14 @@ record DataSteps(Draft draft) {
         } else {
             draft.create(volume, existing.isPresent());
         }
+        ClusterChange.CacheFiles cache =
+                new ClusterChange.CacheFiles(platform().files().orElseThrow().cache());
+        if (!cache.isIn(draft.observed.cib())) {
+            draft.changes.add(
+                    new Step.Change(
+                            "turn the caches of the shared files " + (cache.on() ? "on" : "off"),
+                            cache));
+        }
         new RebuildSteps(draft).files();
         if (draft.observed.hasVolume()) {
             new FileServerSteps(draft, platform().files().orElseThrow()).plan();

@@ -595,6 +595,7 @@ final class FakeCluster implements Cluster {
             case ClusterChange.SetTiming _,
                     ClusterChange.Enable _,
                     ClusterChange.Ban _,
+                    ClusterChange.CacheFiles _,
                     ClusterChange.OrderAfterFiles _ ->
                     change.commands().forEach(this::pcs);
             case ClusterChange.CleanUp _, ClusterChange.Restart _, ClusterChange.Move _ -> {}
