@@ -11,7 +11,6 @@ HOST = "192.0.2.1"
 SECONDS = 1.5
 SMALL = os.urandom(10_000)
 LARGE_BYTES = 32 << 20
-HEALED_FILES = 300
 # Those of Safety and Tuning.
 OPTIONS = """network.ping-timeout 5 performance.write-behind off performance.md-cache-timeout 0 performance.open-behind off
     performance.quick-read off features.cache-invalidation on performance.cache-invalidation on client.strict-locks on
@@ -41,8 +40,7 @@ def set_up(images):
     for volume in ("plain", "durable"):
         bricks = " ".join(f"{HOST}:/mnt/{disk}/{volume}" for disk in "abc")
         sh(f"gluster --mode=script volume create {volume} replica 3 arbiter 1 {bricks} force")
-        for option, value in itertools.zip_longest(*[iter(OPTIONS)] * 2):
-            sh(f"gluster --mode=script volume set {volume} {option} {value}")
+        sh(f"gluster --mode=script volume set {volume} {' '.join(OPTIONS)}")
         sh(f"gluster volume start {volume}")
     sh("chattr +D /mnt/?/durable")
     for name, (volume, options) in SETTINGS.items():
@@ -110,27 +108,6 @@ def measure(directory):
     return found
 
 
-def heal(name):
-    """Returns the files per second with which a brick catches up."""
-    volume = SETTINGS[name][0]
-    sh(f"gluster volume heal {volume} disable; kill -9 $(cat /run/gluster/vols/{volume}/*-b-{volume}.pid)")
-    directory = f"/mnt/{name}/heal{next(NAMES)}"
-    os.mkdir(directory)
-    for _ in range(HEALED_FILES):
-        create(directory)
-    sh(f"gluster volume start {volume} force; sleep 4; gluster volume heal {volume} enable")
-    copy = f"/mnt/b/{volume}/{os.path.basename(directory)}"
-    start = None
-    for step in range(6000):
-        if step % 40 == 0:
-            sh(f"gluster volume heal {volume} >/dev/null 2>&1 || true")
-        start = start or (time.monotonic() if os.path.isdir(copy) else None)
-        if start and sum(each.stat().st_size for each in os.scandir(copy)) == HEALED_FILES * len(SMALL):
-            return HEALED_FILES / (time.monotonic() - start)
-        time.sleep(0.05)
-    sys.exit("bench: the heal has not ended")
-
-
 def main(images, rounds):
     set_up(images)
     results = {}
@@ -138,9 +115,6 @@ def main(images, rounds):
         for name in SETTINGS:
             for row, value in measure(f"/mnt/{name}/{name}{number}").items():
                 results.setdefault(row, {}).setdefault(name, []).append(value)
-    for _ in range(min(rounds, 3)):
-        for name in ("neither", "flushes"):
-            results.setdefault("files healed per second", {}).setdefault(name, []).append(heal(name))
     print(sh("gluster --version | head -n 1; uptime; dd if=/dev/zero of=/mnt/a/probe bs=4k count=500 oflag=dsync 2>&1 | tail -n 1"))
     print("| median (least to most) |", " | ".join(SETTINGS), "|")
     for row, columns in results.items():
