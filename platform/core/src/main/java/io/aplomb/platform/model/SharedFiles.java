@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param cache whether the mounts may use the kernel's caches
  */
 public record SharedFiles(
-        List<String> on, String mount, String disk, boolean rootDisk, Optional<String> owner, boolean cache) {
+        List<String> on,
+        String mount,
+        String disk,
+        boolean rootDisk,
+        Optional<String> owner,
+        boolean cache) {
     /** The name of the volume. */
     public static final String VOLUME = "files";
 

@@ -1,9 +1,9 @@
 package io.aplomb.platform.plan;
 
-import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.rules.NameValues;
 import io.aplomb.platform.model.SharedFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -259,10 +259,22 @@ public sealed interface ClusterChange {
         /** Returns whether a CIB has this choice. */
         boolean isIn(Element cib) {
             return on
-                    == cib.childOrEmpty("configuration").childOrEmpty("resources").children("clone").stream()
-                            .flatMap(clone -> clone.children("primitive").stream())
+                    == cib
+                            .childOrEmpty("configuration")
+                            .childOrEmpty("resources")
+                            .children()
+                            .stream()
+                            .flatMap(
+                                    each ->
+                                            Stream.concat(
+                                                    Stream.of(each),
+                                                    each.children("primitive").stream()))
                             .filter(each -> each.id().equals(SharedFiles.VOLUME))
-                            .flatMap(each -> NameValues.first(each.children("meta_attributes"), "cache").stream())
+                            .flatMap(
+                                    each ->
+                                            NameValues.first(
+                                                    each.children("meta_attributes"), "cache")
+                                                    .stream())
                             .anyMatch("true"::equals);
         }
     }

@@ -139,7 +139,16 @@ final class RunningSite {
         desired.instances().forEach(each -> all.add(each.definition()));
         desired.background().forEach(each -> all.add(each.definition()));
         volume().ifPresent(_ -> all.add(Desired.mounts(site.applicationMachines())));
+        volume().filter(SharedFiles::cache).ifPresent(_ -> all.add(cachedMounts()));
         return all;
+    }
+
+    private static Definition cachedMounts() {
+        Element cache = Element.of("nvpair", Map.of("name", "cache", "value", "true"));
+        Element mount =
+                Element.of("primitive", Map.of("id", SharedFiles.VOLUME))
+                        .withChild(Element.of("meta_attributes", Map.of()).withChild(cache));
+        return new Definition(SharedFiles.VOLUME, List.of(mount));
     }
 
     private Optional<SharedFiles> volume() {
