@@ -25,8 +25,8 @@ public record OwnDirectories(
      * Returns the command that prints the files that have been written into a built release, and
      * not {@linkplain #save saved} yet. A zero byte follows each name.
      */
-    public static List<String> listing(String release) {
-        return ShellScripts.command(WRITTEN_FILES, List.of("list", release));
+    public static List<String> listing(String release, List<String> shared) {
+        return ShellScripts.command(WRITTEN_FILES, List.of("list", release, words(shared)));
     }
 
     /** Returns the shell command with which a build ends. */

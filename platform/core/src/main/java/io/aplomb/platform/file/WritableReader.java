@@ -30,6 +30,12 @@ record WritableReader(YamlReader yaml, Value application) {
                                                         + directory));
             }
         }
+        if (!shared.isEmpty() && application.pairs("static").containsValue("${FILES}")) {
+            yaml.error(
+                    application.at("static"),
+                    "serving all of ${FILES} would publish the directories of 'shared'",
+                    "serve a directory in it, or one of 'shared'");
+        }
         return new WritablePaths(shared, paths(SCRATCH));
     }
 

@@ -20,7 +20,7 @@ record DirectorySteps(Draft draft) {
             written.forEach(
                     (machine, files) -> {
                         confirmLinks(directories, files.links());
-                        if (files.shared() > 0) {
+                        if (files.shared() + files.unnamed() > 0 && !files.releases().isEmpty()) {
                             save(machine, directories, files, "");
                         }
                     });

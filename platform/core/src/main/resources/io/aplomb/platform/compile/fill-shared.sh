@@ -2,13 +2,14 @@
 # fill-shared.sh APPLICATION FILES SHARED
 #
 # Runs in a release. It creates the shared directories in FILES, and copies into them what the release has brought. A file that the
-# application has changed or deleted stays as it is. The hashes of the files that the previous run has seen tell these cases apart.
+# application has changed or deleted stays as it is. The hashes of the files that earlier runs have seen tell these cases apart.
 set -efu -o pipefail
 export PATH=/usr/bin:/bin LC_ALL=C
 files=$2 record=$2/.aplomb-brought.$1
 
 for path in $3; do mkdir -p "$files/$path"; done
 cd ../.brought
+[ -n "$(ls -A)" ] || exit 0
 
 # Each entry has 64 characters, two spaces and a name. Only files have a hash.
 entries=$(mktemp)
@@ -17,7 +18,6 @@ trap 'rm -f "$entries"' EXIT
   find . -mindepth 1 ! -type f -printf "$(printf %064d 0)  %p\0"
   find . -type f -exec sha256sum -z {} +
 } | sort -z >"$entries"
-cmp -s "$entries" "$record" && exit 0
 
 declare -A former
 if [ -e "$record" ]; then
@@ -34,6 +34,7 @@ put() {
 
 while IFS= read -r -d '' entry; do
   name=${entry:66} target=$files/${entry:68} known=${former[${entry:66}]-}
+  former[$name]=${entry:0:64}
   if [ "$known" = "${entry:0:64}" ]; then
     continue
   elif [ -z "$known" ]; then
@@ -50,4 +51,6 @@ while IFS= read -r -d '' entry; do
     echo "${name:2} stays as the application has changed it, although the release brings a new version"
   fi
 done <"$entries"
-put "$entries" "$record"
+# The names that this release lacks stay in the record, because a later one may bring them again.
+for name in "${!former[@]}"; do printf '%s  %s\0' "${former[$name]}" "$name"; done | sort -z >"$entries"
+cmp -s "$entries" "$record" || put "$entries" "$record"

@@ -33,3 +33,7 @@ for path in $2; do
   fi
   ln -sT "$1/$path" "$path"
 done
+if [ -n "$2" ]; then
+  link=$(find . -type l \( -lname "$1" -o -lname "$1/" \) -printf %P -quit)
+  [ -z "$link" ] || fail "$link leads to all of \$FILES, and so would publish the directories of 'shared'; name it in 'shared' instead"
+fi

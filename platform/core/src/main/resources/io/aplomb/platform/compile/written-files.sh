@@ -1,27 +1,14 @@
 #!/bin/bash
 # Handles the files that an application has written into a built release that is not read-only. It runs as the release's owner.
 #
-#   written-files.sh list RELEASE
-#       prints the names of those that are newer than the build and the last "save", each followed by a zero byte
+#   written-files.sh list RELEASE SHARED
+#       prints the names of those that "save" has not handled yet, each followed by a zero byte
 #   written-files.sh save FILES SHARED SCRATCH RELEASE...
 #       copies those of the shared directories into FILES, where the newer of two versions gets the name
 #
 # All else that is outside the scratch directories stays in the release, whose file .aplomb-left lists it. Such a release is not removed.
 set -efu -o pipefail
 export PATH=/usr/bin:/bin LC_ALL=C
-
-# Unpacking an archive sets old modification times, and a further hard link changes the status time.
-list() {
-  local since=../.built time=m
-  if [ -e .aplomb-saved ]; then
-    since=.aplomb-saved
-  elif [ ! -e $since ]; then
-    # Tomcat creates this file last when it unpacks an archive, and gives it the archive's modification time.
-    since=META-INF/war-tracker time=c
-  fi
-  find . -ignore_readdir_race -mindepth 1 \( -path './.aplomb-*' -o -name __pycache__ \) -prune -o \
-    \( -type f -o -type l -o -type d -empty \) \( -newerm$time $since -o -links 1 -newerc$time $since \) -printf '%P\0'
-}
 
 # is_in NAME DIRECTORIES
 is_in() {
@@ -30,6 +17,30 @@ is_in() {
     [[ $directory != . && $1/ != "$directory"/* ]] || return 0
   done
   return 1
+}
+
+# newer TIME FILE [TEST...]: unpacking an archive sets any modification time, and a further hard link changes the status time.
+newer() {
+  find . -ignore_readdir_race -mindepth 1 \( -path './.aplomb-*' -o -name __pycache__ \) -prune -o \
+    \( -type f -o -type l -o -type d -empty \) "-newerc$1" "$2" \( -links 1 -o "-newerm$1" "$2" \) "${@:3}" -printf '%P\0'
+}
+
+# The file .aplomb-saved has the time of the last "save", and names the directories that had been copied by then.
+list() {
+  local built=(m ../.built) directory saved tests
+  # Tomcat creates this file last when it unpacks an archive, and gives it the archive's modification time.
+  [ -e ../.built ] || built=(c META-INF/war-tracker)
+  if [ ! -e .aplomb-saved ]; then
+    newer "${built[@]}"
+    return
+  fi
+  newer m .aplomb-saved
+  for directory in $shared; do
+    ! is_in "$directory" "$(<.aplomb-saved)" || continue
+    tests=(-path "./$directory/*" ! -newercm .aplomb-saved)
+    for saved in $(<.aplomb-saved); do tests+=(! -path "./$saved/*"); done
+    newer "${built[@]}" "${tests[@]}"
+  done
 }
 
 leave() {
@@ -61,6 +72,7 @@ copy() {
 
 if [ "$1" = list ]; then
   cd "$2"
+  shared=$3
   list
   exit
 fi
@@ -72,7 +84,7 @@ for release in "${@:5}"; do
   cd "$release"
   copied=0 left=0
   # A file that is written from now on is newer than this one, also by the coarse clock of a file system.
-  touch .aplomb-saving
+  echo "$shared" >.aplomb-saving
   sleep 0.02
   list >"$written"
   while IFS= read -r -d '' name; do

@@ -18,6 +18,7 @@ import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.compile.OwnDirectories;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.compile.Requirement;
+import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
@@ -147,6 +148,10 @@ public record Observer(Cluster cluster) {
                 queries.add(
                         new ApplicationClient.WrittenQuery(
                                 directories,
+                                running.getFirst()
+                                        .definition()
+                                        .parameters()
+                                        .getOrDefault("user", Account.ROOT.name()),
                                 running.stream().map(Instance::release).toList(),
                                 running.stream()
                                         .flatMap(instance -> instance.unpackedByTomcat().stream())

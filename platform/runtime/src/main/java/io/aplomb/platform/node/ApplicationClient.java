@@ -51,11 +51,15 @@ public record ApplicationClient(Transport transport, String machine) {
     /**
      * The question what an application's earlier releases hold.
      *
+     * @param account the one under which its instances run now
      * @param running the directories of those that its instances use
      * @param unpacked the directories in which its Tomcats may have unpacked a web archive
      */
     public record WrittenQuery(
-            OwnDirectories directories, List<String> running, List<String> unpacked) {}
+            OwnDirectories directories,
+            String account,
+            List<String> running,
+            List<String> unpacked) {}
 
     record Texts(Map<String, String> byMachine) {}
 

@@ -7,6 +7,7 @@ import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.OwnDirectories;
 import io.aplomb.platform.plan.WrittenFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The built releases on this machine into which an application can write: those that are older than
@@ -26,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 record WritableReleases(Path root) {
     private static final int LIST_LIMIT_S = 120;
 
-    /** The names beyond this are not counted in a plan, but are saved like the others. */
+    /** Enough for the names of about 150,000 files. */
     private static final int LIST_BYTES = 8 << 20;
 
     private static final int EXAMPLES = 10;
@@ -44,6 +46,7 @@ record WritableReleases(Path root) {
     private WrittenFiles examine(ApplicationClient.WrittenQuery query)
             throws IOException, InterruptedException {
         OwnDirectories wanted = query.directories();
+        SystemAccount account = SystemAccount.named(query.account());
         Map<String, String> links = new TreeMap<>();
         Map<Path, Boolean> isRunning = new TreeMap<>();
         for (Path digest : FileTrees.children(root)) {
@@ -53,15 +56,14 @@ record WritableReleases(Path root) {
             }
             boolean running = query.running().contains(release.toString());
             if (running) {
-                links.putAll(otherLinks(release, wanted));
+                links.putAll(account.call(() -> otherLinks(release, wanted)));
             }
-            if (isWritable(release) && owner(release).uid() == account(wanted).uid()) {
+            if (isWritable(release) && owner(release).uid() == account.uid()) {
                 isRunning.put(release, running);
             }
         }
         for (String directory : query.unpacked()) {
-            if (account(wanted)
-                    .call(() -> Files.exists(Path.of(directory, "META-INF/war-tracker")))) {
+            if (account.call(() -> Files.exists(Path.of(directory, "META-INF/war-tracker")))) {
                 // Tomcat uses it for as long as its instance names the archive itself.
                 isRunning.put(
                         Path.of(directory),
@@ -72,24 +74,29 @@ record WritableReleases(Path root) {
         List<String> releases = new ArrayList<>();
         List<String> names = new ArrayList<>();
         for (Map.Entry<Path, Boolean> each : isRunning.entrySet()) {
-            List<String> written = list(each.getKey(), account(wanted));
+            List<String> written = list(each.getKey(), account, wanted.paths().shared());
             names.addAll(written);
             if (!written.isEmpty() || (each.getValue() && !wanted.paths().shared().isEmpty())) {
                 releases.add(each.getKey().toString());
             }
         }
-        List<String> unnamed = names.stream().filter(name -> !wanted.paths().covers(name)).toList();
+        // Another account cannot read these files, so they all need the confirmation.
+        boolean canCopy = query.account().equals(wanted.account());
+        List<String> shared = names.stream().filter(wanted.paths()::isShared).toList();
+        List<String> unnamed =
+                names.stream()
+                        .filter(
+                                name ->
+                                        !wanted.paths().covers(name)
+                                                || (!canCopy && wanted.paths().isShared(name)))
+                        .toList();
         return new WrittenFiles(
                 wanted.application(),
-                releases,
-                (int) names.stream().filter(wanted.paths()::isShared).count(),
+                canCopy ? releases : List.of(),
+                canCopy ? shared.size() : 0,
                 unnamed.size(),
                 examples(unnamed),
                 links);
-    }
-
-    private static SystemAccount account(OwnDirectories wanted) throws IOException {
-        return SystemAccount.named(wanted.account());
     }
 
     /** Returns the first name of each directory, those nearest to the top first. */
@@ -106,23 +113,28 @@ record WritableReleases(Path root) {
         return byDirectory.values().stream().limit(EXAMPLES).map(LogLine::printable).toList();
     }
 
+    /** Returns the links at or below the shared directories that lead to other shared files. */
     private static Map<String, String> otherLinks(Path release, OwnDirectories wanted)
             throws IOException {
         Map<String, String> links = new TreeMap<>();
         for (String path : wanted.paths().shared()) {
-            Path link = release.resolve(path);
-            account(wanted)
-                    .run(
-                            () -> {
-                                if (Files.isSymbolicLink(link) && Files.isDirectory(link)) {
-                                    Path target = link.toRealPath();
-                                    Path next = Path.of(wanted.files(), path);
-                                    if (!(Files.exists(next) && Files.isSameFile(next, target))
-                                            && !FileTrees.children(target).isEmpty()) {
-                                        links.put(path, LogLine.printable(target.toString()));
-                                    }
-                                }
-                            });
+            if (Files.exists(release.resolve(path))) {
+                try (Stream<Path> all = Files.walk(release.resolve(path))) {
+                    for (Path link :
+                            all.filter(Files::isSymbolicLink).filter(Files::isDirectory).toList()) {
+                        Path name = release.relativize(link);
+                        Path target = link.toRealPath();
+                        Path next = Path.of(wanted.files()).resolve(name);
+                        if (!target.startsWith(release.toRealPath())
+                                && !(Files.exists(next) && Files.isSameFile(next, target))
+                                && !FileTrees.children(target).isEmpty()) {
+                            links.put(
+                                    LogLine.printable(name.toString()),
+                                    LogLine.printable(target.toString()));
+                        }
+                    }
+                }
+            }
         }
         return links;
     }
@@ -135,7 +147,7 @@ record WritableReleases(Path root) {
             if (isBuilt(release)
                     && isWritable(release)
                     && (has(release, OwnDirectories.LEFT)
-                            || !list(release, owner(release)).isEmpty())) {
+                            || !list(release, owner(release), List.of()).isEmpty())) {
                 return true;
             }
         }
@@ -164,10 +176,10 @@ record WritableReleases(Path root) {
         return SystemAccount.withId((int) Files.getAttribute(release, "unix:uid"));
     }
 
-    private static List<String> list(Path release, SystemAccount account)
+    private static List<String> list(Path release, SystemAccount account, List<String> shared)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(account.commandPrefix());
-        command.addAll(OwnDirectories.listing(release.toString()));
+        command.addAll(OwnDirectories.listing(release.toString(), shared));
         ProcessRunner.Result result =
                 new ProcessRunner(command)
                         .directory("/")
@@ -178,6 +190,11 @@ record WritableReleases(Path root) {
                     "cannot look for written files in %s: %s"
                             .formatted(release, result.errors().strip()));
         }
-        return result.output().isEmpty() ? List.of() : List.of(result.output().split("\0", 0));
+        List<String> names = new ArrayList<>(List.of(result.output().split("\0", 0)));
+        if (result.output().getBytes(StandardCharsets.UTF_8).length >= LIST_BYTES) {
+            // No key covers this name, so the plan needs the confirmation.
+            names.add("(too many files to examine all; those of 'shared' are still copied)");
+        }
+        return result.output().isEmpty() ? List.of() : names;
     }
 }

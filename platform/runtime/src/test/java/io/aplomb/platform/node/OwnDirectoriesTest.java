@@ -24,8 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the scripts for an application's shared directories on real files. */
 class OwnDirectoriesTest {
-    private static final WritablePaths PATHS =
-            new WritablePaths(List.of("public/uploads"), List.of("tmp"));
 
     private static final FileTime TIME = FileTime.fromMillis(1_600_000_000_000L);
 
@@ -34,6 +32,7 @@ class OwnDirectoriesTest {
     private Path files;
     private Path uploads;
     private int releases;
+    private WritablePaths paths = new WritablePaths(List.of("public/uploads"), List.of("tmp"));
 
     @BeforeEach
     void createDirectories() throws Exception {
@@ -58,12 +57,12 @@ class OwnDirectoriesTest {
 
     private OwnDirectories directories(Path release) {
         return new OwnDirectories(
-                "web", SystemAccount.current().name(), release.toString(), files.toString(), PATHS);
+                "web", SystemAccount.current().name(), release.toString(), files.toString(), paths);
     }
 
     private Path deploy(String script) throws Exception {
         Path release = release(script);
-        shell(release, OwnDirectories.linking(files.toString(), PATHS));
+        shell(release, OwnDirectories.linking(files.toString(), paths));
         run(directories(release).fill());
         return release;
     }
@@ -79,6 +78,7 @@ class OwnDirectoriesTest {
         ApplicationClient.WrittenQuery query =
                 new ApplicationClient.WrittenQuery(
                         directories(root.resolve("next")),
+                        SystemAccount.current().name(),
                         List.of(running.toString()),
                         List.of(directory + "/webapps/ROOT"));
         return new WritableReleases(root).examine(new ApplicationClient.WrittenQuery[] {query})[0];
@@ -110,12 +110,17 @@ class OwnDirectoriesTest {
         run(directories(first).fill());
         assertThat(uploads.resolve("same")).hasContent("one");
         assertThat(uploads.resolve("new")).hasContent("two");
+
+        deploy("echo three >public/uploads/new");
+        assertThat(uploads.resolve("new")).hasContent("three");
     }
 
     @Test
     void pathThatIsAFile_orLeadsThroughALink_failsTheBuild() {
         assertThatThrownBy(() -> deploy("rmdir public/uploads; touch public/uploads"))
                 .hasMessageContaining("public/uploads is a file");
+        assertThatThrownBy(() -> deploy("ln -s %s public/all".formatted(files)))
+                .hasMessageContaining("public/all leads to all of $FILES");
         assertThatThrownBy(() -> deploy("mv public www; ln -s www public"))
                 .hasMessageContaining("'shared' cannot have a path through a symbolic link");
     }
@@ -145,6 +150,22 @@ class OwnDirectoriesTest {
 
         machine.prune(Set.of());
         assertThat(root).isEmptyDirectory();
+    }
+
+    @Test
+    void directory_thatIsSharedOnlyAfterAFailedRollout_isCopiedWhole() throws Exception {
+        Path old = writableRelease("touch -d tomorrow Main.class; mkdir tmp");
+        shell(old, "echo a | tee tmp/a >public/uploads/a");
+        assertThat(examine(old).unnamed()).isZero();
+        save(old);
+        Files.delete(uploads.resolve("a"));
+
+        paths = new WritablePaths(List.of("public", "tmp"), List.of());
+        save(old);
+
+        assertThat(files.resolve("tmp/a")).hasContent("a");
+        assertThat(uploads).isEmptyDirectory();
+        assertThat(examine(old).shared()).isZero();
     }
 
     @Test
@@ -220,6 +241,7 @@ class OwnDirectoriesTest {
         assertThat(examine(old).links()).isEmpty();
 
         Files.writeString(files.resolve("photo"), "");
+        paths = new WritablePaths(List.of("public"), List.of());
 
         assertThat(examine(old).links())
                 .isEqualTo(Map.of("public/uploads", files.toRealPath().toString()));
