@@ -109,6 +109,21 @@ public sealed interface SiteAction {
      */
     record Candidate(LogFormat name, boolean computed, boolean directory) {}
 
+    /**
+     * Applies the {@code .htaccess} files on the way to a file.
+     *
+     * @param root the server's document root, at which the way begins if the file is below it
+     * @param directory the directory at which it begins otherwise
+     */
+    record CheckHtaccess(
+            LogFormat root,
+            LogFormat directory,
+            LogFormat file,
+            LogFormat requestLine,
+            LogFormat client,
+            LogFormat scheme)
+            implements SiteAction {}
+
     /** Responds with a file, a directory's index file or its listing. */
     record Serve(FileSettings settings) implements SiteAction {}
 

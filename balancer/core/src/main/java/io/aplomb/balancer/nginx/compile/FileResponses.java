@@ -122,6 +122,35 @@ record FileResponses(SectionDraft rules, DocumentRoots roots, NginxDiagnostics f
                 });
     }
 
+    /**
+     * Writes the rule for {@code htaccess}, whose argument is the scheme that the client has used.
+     * The file is that of the location's {@code alias}, or else that of the server's {@code root}.
+     */
+    void checkHtaccess(Level server, Location location, RuleCondition guard, Interpolator text)
+            throws InvalidLineException {
+        ConfigToken at = location.level().value("htaccess").orElse(null);
+        if (at == null || at.is("off")) {
+            return;
+        }
+        DocumentRoots.Root root = roots.of(server, text);
+        DocumentRoots.Root own = roots.of(location.level(), text);
+        DocumentRoots.Root served = own.aliasLength() > 0 ? own : root;
+        String line = text.format(at, "$request");
+        String client = text.format(at, "$remote_addr");
+        String scheme = text.format(at);
+        rules.add(
+                guard,
+                at,
+                formats ->
+                        new SiteAction.CheckHtaccess(
+                                formats.data(root.directory()),
+                                formats.data(served.directory()),
+                                formats.data(served.fileName()),
+                                formats.data(line),
+                                formats.data(client),
+                                formats.data(scheme)));
+    }
+
     /** Writes the rule that computes {@code $realpath_root}, if the location uses it. */
     void resolveRoot(Location location, RuleCondition guard, Interpolator text)
             throws InvalidLineException {

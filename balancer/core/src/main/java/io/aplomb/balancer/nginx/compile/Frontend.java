@@ -279,6 +279,7 @@ final class Frontend {
                         404);
             }
             access.size(location, guard);
+            files.checkHtaccess(server.level(), location, guard, text);
         }
         files.resolveRoot(location, guard, text);
         rewriting.ofLocation(location, guard, text);

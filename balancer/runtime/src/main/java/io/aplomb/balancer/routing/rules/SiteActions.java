@@ -56,6 +56,7 @@ final class SiteActions {
             }
             case SiteAction.TryFiles files -> FileTests.tryFiles(files, request);
             case SiteAction.TestFile test -> FileTests.test(test, request);
+            case SiteAction.CheckHtaccess check -> HtaccessCheck.run(check, request);
             case SiteAction.ResolveRoot(var root) ->
                     FileTests.resolve(request.render(root), request);
             case SiteAction.Fail(int status, var fields) -> {

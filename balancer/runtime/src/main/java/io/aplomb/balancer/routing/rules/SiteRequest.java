@@ -62,6 +62,10 @@ record SiteRequest(Stream stream, SiteState site) {
         set(URI, uri);
     }
 
+    boolean has(VariableName name) {
+        return stream.variables().get(name) instanceof Value.TextValue;
+    }
+
     void set(VariableName name, String value) {
         stream.variables().set(name, Value.of(value));
     }
