@@ -79,6 +79,10 @@ final class CompressibleResponse {
                                 || head.add(FieldName.CONTENT_ENCODING, algorithm.coding()));
         if (done) {
             head.remove(FieldName.CONTENT_LENGTH);
+            if (algorithm != Algorithm.IDENTITY) {
+                // A client that resumed this download would append uncompressed bytes.
+                head.remove(NginxCoding.ACCEPT_RANGES);
+            }
             return true;
         }
         if (!chunked) {

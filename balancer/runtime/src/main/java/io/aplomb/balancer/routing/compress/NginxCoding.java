@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class NginxCoding {
     private static final Pattern ACCEPTS_GZIP =
             Pattern.compile("(?i)(?:^|[, ])gzip *+(?:$|,|; *+q=(?:1|0\\.0*+[1-9]))");
-    private static final FieldName ACCEPT_RANGES = FieldName.of("accept-ranges");
+    static final FieldName ACCEPT_RANGES = FieldName.of("accept-ranges");
 
     private NginxCoding() {}
 

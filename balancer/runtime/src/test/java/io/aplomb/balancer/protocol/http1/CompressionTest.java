@@ -96,15 +96,16 @@ class CompressionTest {
     }
 
     @Test
-    void body_truncatedByTheServer_isTruncatedAtTheClient() {
+    void body_truncatedByTheServer_isTruncatedAtTheClient_whichIsOfferedNoRanges() {
         try (ScriptedServer origin = ScriptedServer.listening();
                 RunningProxy proxy = RunningProxy.start(config(origin, "gzip"));
                 Wire client = proxy.connect("f")) {
             request(client);
             Wire server = origin.accept();
             server.readHead();
-            server.send("HTTP/1.1 200 OK\r\ncontent-length: 10\r\n\r\nhalf");
-            client.readHead();
+            server.send(
+                    "HTTP/1.1 200 OK\r\naccept-ranges: bytes\r\ncontent-length: 10\r\n\r\nhalf");
+            assertThat(client.readHead()).contains("gzip").doesNotContain("accept-ranges");
             assertThat(chunk(client)).isNotEmpty();
             server.close();
             assertThat(client.readToEnd()).isEmpty();
