@@ -72,6 +72,7 @@ public final class ReportCommand {
                             new ReportContents(
                                             platform,
                                             pcs,
+                                            command.has("--application-logs"),
                                             each -> err.println("collecting " + each))
                                     .collect());
             files.put("version.txt", "aplomb " + ProgramVersion.number() + "\n");

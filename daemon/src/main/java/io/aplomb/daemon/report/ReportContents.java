@@ -39,11 +39,17 @@ final class ReportContents {
 
     private final AplombPlatform platform;
     private final ReportCommand.Pcs pcs;
+    private final boolean withApplications;
     private final Consumer<String> progress;
     private final Map<String, String> files = new LinkedHashMap<>();
     private final List<String> missing = new ArrayList<>();
 
-    ReportContents(AplombPlatform platform, ReportCommand.Pcs pcs, Consumer<String> progress) {
+    ReportContents(
+            AplombPlatform platform,
+            ReportCommand.Pcs pcs,
+            boolean withApplications,
+            Consumer<String> progress) {
+        this.withApplications = withApplications;
         this.platform = platform;
         this.pcs = pcs;
         this.progress = progress;
@@ -90,7 +96,8 @@ final class ReportContents {
             for (String file :
                     platform.daemons().call(machine, ReportFiles.LIST, Operation.EMPTY)) {
                 String name = file.equals(ReportFiles.PLATFORM_FILE) ? file : path(machine, file);
-                if (!files.containsKey(name)) {
+                boolean wanted = withApplications || !file.startsWith(ReportFiles.APPLICATION_LOG);
+                if (wanted && !files.containsKey(name)) {
                     add(name, () -> platform.daemons().call(machine, ReportFiles.READ, file));
                 }
             }

@@ -10,6 +10,9 @@ public final class ReportFiles {
     /** The name of the platform file, which is the same on every machine. */
     public static final String PLATFORM_FILE = "platform.yaml";
 
+    /** The start of the name of an application's log. */
+    public static final String APPLICATION_LOG = "application-";
+
     /** The request for the names of the files. */
     public static final Operation<Empty, String[]> LIST =
             new Operation<>("report.list", Empty.class, String[].class);

@@ -78,7 +78,7 @@ public final class ReportService implements DaemonService {
         for (Instance instance : Instance.all(state.cib())) {
             if (instance.machine().isEmpty() || instance.machine().equals(node.self())) {
                 files.put(
-                        "application-" + instance.application() + ".log",
+                        ReportFiles.APPLICATION_LOG + instance.application() + ".log",
                         () -> output(daemon, node.self(), instance.application()));
             }
         }
