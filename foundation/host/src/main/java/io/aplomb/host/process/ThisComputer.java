@@ -1,7 +1,6 @@
 package io.aplomb.host.process;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * The computer that runs a command, which may be a Mac if the command works through {@code ssh}.
@@ -61,6 +64,16 @@ public final class ThisComputer {
      */
     public static Optional<String> output(List<String> prefix, String script, String... arguments)
             throws IOException, InterruptedException {
+        return output(SCRIPT_LIMIT, MAX_OUTPUT_BYTES, prefix, script, arguments);
+    }
+
+    /**
+     * Like {@link #output(List, String, String...)}, with other limits. A script that has much more
+     * to print runs out of time.
+     */
+    public static Optional<String> output(
+            Duration limit, int maxBytes, List<String> prefix, String script, String... arguments)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(prefix);
         command.addAll(List.of("/bin/sh", "-c", script, "sh"));
         command.addAll(List.of(arguments));
@@ -71,12 +84,19 @@ public final class ThisComputer {
         builder.environment().clear();
         builder.environment().putAll(SystemPrograms.ENVIRONMENT);
         Process process = builder.start();
-        try (InputStream output = process.getInputStream()) {
+        FutureTask<byte[]> output =
+                new FutureTask<>(() -> process.getInputStream().readNBytes(maxBytes));
+        Thread.startVirtualThread(output);
+        try {
             process.getOutputStream().close();
-            return process.waitFor(SCRIPT_LIMIT) && process.exitValue() == 0
+            return process.waitFor(limit) && process.exitValue() == 0
                     ? Optional.of(
-                            new String(output.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8))
+                            new String(
+                                    output.get(limit.toMillis(), TimeUnit.MILLISECONDS),
+                                    StandardCharsets.UTF_8))
                     : Optional.empty();
+        } catch (ExecutionException | TimeoutException unread) {
+            return Optional.empty();
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();

@@ -1,14 +1,12 @@
 package io.aplomb.platform.cli;
 
-import io.aplomb.host.account.SystemAccount;
-import io.aplomb.host.process.ThisComputer;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.node.WorkingTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,28 +56,13 @@ final class Commits {
 
     private static Optional<String> describe(Path directory)
             throws IOException, InterruptedException {
-        Path top = directory;
-        while (top != null && !Files.exists(top.resolve(".git"))) {
-            top = top.getParent();
-        }
-        if (top == null) {
+        Optional<WorkingTree> tree = WorkingTree.of(directory);
+        if (tree.isEmpty()) {
             return Optional.empty();
         }
-        return ThisComputer.output(asOwner(top.resolve(".git")), DESCRIBE, directory.toString())
+        return tree.get()
+                .output(DESCRIBE)
                 .map(output -> output.strip().replaceAll("\\p{Cntrl}", " "))
                 .map(line -> line.substring(0, Math.min(line.length(), MAX_CHARS)));
-    }
-
-    /**
-     * A repository's configuration can run programs, so root runs Git as its owner, and without
-     * root's terminal.
-     */
-    private static List<String> asOwner(Path repository) throws IOException {
-        if (!ThisComputer.isLinux() || SystemAccount.otherOwner(repository).isEmpty()) {
-            return List.of();
-        }
-        List<String> prefix = new ArrayList<>(List.of("/usr/bin/setsid", "--wait"));
-        prefix.addAll(SystemAccount.controlling(repository).commandPrefix());
-        return prefix;
     }
 }

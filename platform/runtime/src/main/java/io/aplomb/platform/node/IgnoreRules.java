@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +29,11 @@ final class IgnoreRules {
 
     private IgnoreRules(List<Rule> rules) {
         this.rules = List.copyOf(rules);
+    }
+
+    /** Returns the rules that name exactly some paths. */
+    static IgnoreRules of(Set<Path> paths) {
+        return new IgnoreRules(List.of(new Rule(Set.copyOf(paths)::contains, false, false)));
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,10 @@ import org.jspecify.annotations.Nullable;
 public record SourceTree(Path path, String name, boolean filtered) {
     static final String OWN_IGNORE_FILE = ".aplombignore";
 
-    /** The ignore files. Only the first that the top directory has is read. */
+    /**
+     * The ignore files. Only the first that the top directory has is read. In a working tree, Git's
+     * own answer takes the place of the second.
+     */
     private static final List<String> IGNORE_FILES = List.of(OWN_IGNORE_FILE, ".gitignore");
 
     /** The character that stands for bytes which are not UTF-8. */
@@ -149,7 +153,14 @@ public record SourceTree(Path path, String name, boolean filtered) {
 
     private IgnoreRules ignoreRules(SecureDirectoryStream<Path> top, List<Path> children)
             throws IOException {
+        Optional<WorkingTree> tree = WorkingTree.of(path);
         for (String candidate : IGNORE_FILES) {
+            if (!candidate.equals(OWN_IGNORE_FILE) && tree.isPresent()) {
+                Optional<Set<Path>> ignored = tree.get().ignored();
+                if (ignored.isPresent()) {
+                    return IgnoreRules.of(ignored.get());
+                }
+            }
             Path file = path.resolve(candidate);
             if (!children.contains(file)) {
                 continue;

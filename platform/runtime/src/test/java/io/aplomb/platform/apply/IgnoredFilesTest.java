@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.node.Archive;
+import io.aplomb.platform.node.FileList;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +76,43 @@ class IgnoredFilesTest {
         Source bundle = bundled();
         assertThat(bundle.tree("app").path().resolve("vendor/a")).exists();
         assertThat(digest(bundle)).isEqualTo(digest(source()));
+    }
+
+    @Test
+    @SystemTest
+    void inAWorkingTree_gitDecides_unlessItTracksNothingThere() throws Exception {
+        for (String name :
+                List.of("dump.sql", "schema.sql", "new.php", "sub/cache/a", "lib/tracked")) {
+            write(name, "");
+        }
+        write("../.gitignore", "*.sql");
+        write(".gitignore", "lib");
+        write("sub/.gitignore", "cache");
+        git("init");
+        assertThat(released()).contains("dump.sql", "sub/cache/a").doesNotContain("lib/tracked");
+
+        git("add", "--force", "app/schema.sql", "app/lib/tracked");
+        write("lib/untracked", "");
+
+        assertThat(released())
+                .contains("schema.sql", "new.php", "lib/tracked")
+                .doesNotContain("dump.sql", "sub/cache/a", "lib/untracked");
+    }
+
+    private void git(String... arguments) throws Exception {
+        ProcessBuilder git =
+                new ProcessBuilder(RequiredTool.path("git").toString(), "-C", directory.toString());
+        git.command().addAll(List.of(arguments));
+        assertThat(git.start().waitFor()).isZero();
+    }
+
+    private List<String> released() throws IOException {
+        FileList files = source().files("app");
+        try (Stream<Path> all = Files.walk(files.tree().path())) {
+            return all.filter(files::includes)
+                    .map(file -> files.tree().path().relativize(file).toString())
+                    .toList();
+        }
     }
 
     @Test
