@@ -225,9 +225,7 @@ record AgentCall(
                 "environment",
                 assignments(
                         VariableReferences.expanded(
-                                Map.of(
-                                        FileServerText.VARIABLE,
-                                        FileServerText.of(served, endpoint, application)),
+                                FileServerText.variables(served, endpoint, platform, application),
                                 variables(command().files()))));
         return parameters;
     }

@@ -5,9 +5,11 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import io.aplomb.http.ForwardingFields;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.ClientPolicy;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Entry;
 import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +77,14 @@ record BalancerText(Platform platform) {
                 process-vary on
                 stale-if-error 3600
             """;
+
+    /**
+     * The rule that stores only what has an explicit lifetime. Many frameworks give every response
+     * an ETag, also one for a user who has logged in with a field that the cache does not know.
+     */
+    private static final String STORE =
+            "http-response cache-store pages if !{ res.hdr(set-cookie) -m found }"
+                    + " { res.hdr(cache-control) -i -m reg '^(s-maxage|max-age)=0*[1-9]' }";
 
     private static final String FORWARDED_HOST =
             "http-request set-header X-Forwarded-Host %[req.fhdr(host)] if { req.fhdr(host) -m found }";
@@ -331,6 +341,8 @@ record BalancerText(Platform platform) {
         routing.sessionCookie()
                 .filter(_ -> !application.single())
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
+        lines.addAll(new PhpSessions(platform, application).cookieRules());
+        lines.addAll(connectionReuse(application));
         lines.addAll(requestRules(application));
         if (platform.entry().vcl().isEmpty()) {
             lines.add(clients().buffering());
@@ -338,7 +350,7 @@ record BalancerText(Platform platform) {
         }
         if (platform.entry().cache()) {
             lines.add("http-request cache-use pages unless { req.hdr(cookie) -m found }");
-            lines.add("http-response cache-store pages unless { res.hdr(set-cookie) -m found }");
+            lines.add(STORE);
         }
         lines.add("option httpchk");
         // Without linger, a check resets its connection, which many servers log as an error.
@@ -361,6 +373,23 @@ record BalancerText(Platform platform) {
             application.ports().forEach(port -> lines.add(server(application, machine, port)));
         }
         return lines;
+    }
+
+    /**
+     * What an application sends beyond the end of a response would be read as the next response on
+     * that connection, so no other client may use it. The connections of a proxy in front carry
+     * many clients. A PHP instance's web server is Aplomb, which sends no surplus.
+     */
+    private List<String> connectionReuse(Application application) {
+        if (application.program() instanceof Program.Php) {
+            return List.of();
+        }
+        ClientPolicy clients = platform.entry().clients();
+        boolean proxied = !clients.trustedProxies().isEmpty() && !clients.proxyProtocol();
+        return List.of(
+                proxied || platform.entry().vcl().isPresent()
+                        ? "option http-server-close"
+                        : "http-reuse never");
     }
 
     private static List<String> balancing(Application application) {
@@ -398,11 +427,14 @@ record BalancerText(Platform platform) {
 
     private String server(Application application, String machine, int port) {
         String name = machine + "-" + port;
+        boolean sticky =
+                application.routing().sessionCookie().isPresent()
+                        || new PhpSessions(platform, application).needsCookie();
         return "server %s %s%s%s"
                 .formatted(
                         name,
                         endpoint(platform.address(machine), port),
-                        application.routing().sessionCookie().isPresent() ? " cookie " + name : "",
+                        sticky ? " cookie " + name : "",
                         application.spare().contains(machine) ? " backup" : "");
     }
 

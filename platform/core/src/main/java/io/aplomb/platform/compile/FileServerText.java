@@ -3,10 +3,13 @@ package io.aplomb.platform.compile;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
+import io.aplomb.platform.model.Platform;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The generator of the nginx.conf with which {@code aplomb proxy} serves an application's static
@@ -23,10 +26,18 @@ final class FileServerText {
     /**
      * The command, which reads the text from a file that has no name any more. The proxy recognizes
      * the language by its lines.
+     *
+     * <p>The previous release is served for 15 to 17 minutes after the first start with this one,
+     * which is the time of a link in the home directory. A later restart therefore publishes no
+     * withdrawn file again. The text gets these minutes as the first digits of {@code $msec}.
      */
     static final String COMMAND =
-            "f=$(mktemp) && printenv %s | sed 's/[;{}] /&\\n/g' >$f && exec <$f && rm $f && exec aplomb proxy -f /dev/stdin"
-                    .formatted(VARIABLE);
+            """
+            r=$STATIC_RELEASE; m=$HOME/.aplomb-static-$STATIC_NAME; [ "$(readlink "$m")" = "$r" ] || ln -sfT "$r" "$m" 2>/dev/null || m=$r; \
+            t=$(($(stat -c %Y "$m" 2>/dev/null || echo 0) / 100)); f=$(mktemp) && \
+            printenv STATIC_CONFIGURATION | sed "s/@MINUTES@/$(seq -s '|' $t $((t + 9)))/g; s/[;{}] /&\\\\n/g" >$f && \
+            exec <$f && rm $f && exec aplomb proxy -f /dev/stdin\
+            """;
 
     /** The contents of the block {@code types}. */
     static final String TYPES =
@@ -78,7 +89,7 @@ final class FileServerText {
         }
         // Unlike rewrite, error_page would read a decoded '?' as the start of a query.
         return ("location %1$s { alias %2$s; log_not_found off; error_page 404 = @previous%1$s; %3$s}"
-                        + " location @previous%1$s { rewrite ^ %4$s$uri last; }"
+                        + " location @previous%1$s { if ($msec !~ ^(@MINUTES@)..[.]) { return 404; } rewrite ^ %4$s$uri last; }"
                         + " location ^~ %4$s%1$s { alias %5$s; internal; %3$s}")
                 .formatted(path, directory, location.group(3), PREVIOUS, previous.get());
     }
@@ -91,8 +102,27 @@ final class FileServerText {
                 .findFirst();
     }
 
-    /** Returns the text on one line, with references to the platform's variables. */
-    static String of(Deployment.StaticFiles files, String endpoint, Application application) {
+    /** Returns the variables that the command needs, with references to the platform's. */
+    static Map<String, String> variables(
+            Deployment.StaticFiles files,
+            String endpoint,
+            Platform platform,
+            Application application) {
+        return Map.of(
+                VARIABLE,
+                of(files, endpoint, platform, application),
+                "STATIC_RELEASE",
+                "${RELEASE}",
+                "STATIC_NAME",
+                application.name());
+    }
+
+    /** Returns the text on one line. */
+    private static String of(
+            Deployment.StaticFiles files,
+            String endpoint,
+            Platform platform,
+            Application application) {
         StringBuilder locations = new StringBuilder();
         files.directories()
                 .forEach(
@@ -102,12 +132,21 @@ final class FileServerText {
                                                 .formatted(
                                                         path,
                                                         absolute(directory),
-                                                        expires(application))));
+                                                        htaccess(
+                                                                        application,
+                                                                        "$http_x_forwarded_proto")
+                                                                + expires(application))));
         return user(application.account())
                 + ("error_log stderr; events { } http { access_log off; absolute_redirect off;"
-                                + " default_type application/octet-stream; types { %s } server { listen %s; add_header X-Content-Type-Options nosniff;"
+                                + " default_type application/octet-stream; types { %s } server { listen %s; %sadd_header X-Content-Type-Options nosniff;"
                                 + " location / { return 404; } location = %s { return 204; } %s%s } }")
-                        .formatted(TYPES, endpoint, HEALTH, DOT_FILES, locations);
+                        .formatted(
+                                TYPES,
+                                endpoint,
+                                clientAddress(platform),
+                                HEALTH,
+                                DOT_FILES,
+                                locations);
     }
 
     /**
@@ -121,6 +160,25 @@ final class FileServerText {
                 .staticMaxAgeS()
                 .map("expires %ds; "::formatted)
                 .orElse("");
+    }
+
+    /** Returns the directive that applies the {@code .htaccess} files, or an empty text. */
+    static String htaccess(Application application, String scheme) {
+        return application.routing().policy().htaccess() ? "htaccess %s; ".formatted(scheme) : "";
+    }
+
+    /**
+     * Returns the directives that find the client's address. A VCL program adds the loopback
+     * address to the field.
+     */
+    static String clientAddress(Platform platform) {
+        return platform.entry().balancers().stream()
+                .map(each -> "set_real_ip_from %s; ".formatted(platform.address(each)))
+                .collect(
+                        Collectors.joining(
+                                "",
+                                "real_ip_header X-Forwarded-For; real_ip_recursive on; set_real_ip_from 127.0.0.1; ",
+                                ""));
     }
 
     /** Returns the directive without which a web server that root starts would change to nobody. */

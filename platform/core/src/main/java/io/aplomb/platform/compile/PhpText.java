@@ -24,7 +24,10 @@ record PhpText(Platform platform, Application application, Program.Php php) {
     static final String COMMAND =
             """
             d=/var/tmp/aplomb-php-$PORT; rm -rf $d.*; d=$(mktemp -d $d.XXXXXX) && exec 9<$d && flock 9 || exit; \
-            f=$(realpath -m "${PHP_FILES:-/}"); unset PHP_FILES; \
+            f=$(realpath -m "${PHP_FILES:-/}"); unset PHP_FILES; mkdir $d/checks; \
+            """
+                    + PhpSessions.PREPARATION
+                    + """
             put() { printenv $1 | sed "s,@PRIVATE@,$d,g; s,@FILES@,$f,g; s/[;{}] /&\\\\n/g" >$d/$2; unset $1; }; \
             put PHP_POOL php-fpm.conf; put PHP_GUARD guard.php; put PHP_SITE nginx.conf; \
             { $(ls -v /usr/sbin/php-fpm* | tail -n 1) -F -O -R -y $d/php-fpm.conf; kill $$ 2>/dev/null; } & \
@@ -58,13 +61,13 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             "if ($realpath_root ~ ^\\Q@FILES@\\E/) { return 403; } ";
 
     /**
-     * The script that precedes every other. It repeats that check, in case php-fpm has chosen
-     * another file, and depends on no setting that a {@code .user.ini} can change.
+     * The start of the script that precedes every other. It repeats that check, in case php-fpm has
+     * chosen another file, and depends on no setting that a {@code .user.ini} can change.
      */
     private static final String GUARD =
             """
-            <?php if (strpos(realpath(getenv('SCRIPT_FILENAME') ?: '@FILES@/-') ?: '@FILES@/', '@FILES@/') === 0) \
-            { http_response_code(403); exit; }\
+            if (strpos(realpath(getenv('SCRIPT_FILENAME') ?: '@FILES@/-') ?: '@FILES@/', '@FILES@/') === 0) \
+            { http_response_code(403); exit; } \
             """;
 
     /** The variables of RFC 3875, and those that PHP applications also expect. */
@@ -93,15 +96,18 @@ record PhpText(Platform platform, Application application, Program.Php php) {
 
     /** Returns the variables that the command needs, with references to the platform's. */
     Map<String, String> variables() {
+        PhpSessions sessions = new PhpSessions(platform, application);
         return Map.of(
                 "PHP_FCGI_CHILDREN",
                 CHILDREN,
                 "PHP_POOL",
-                POOL,
+                POOL + sessions.settings(),
+                PhpSessions.VARIABLE,
+                sessions.path(),
                 "PHP_FILES",
                 platform.files().isPresent() ? "${FILES}" : "",
                 "PHP_GUARD",
-                platform.files().isPresent() ? GUARD : "<?php",
+                "<?php " + (platform.files().isPresent() ? GUARD : "") + PhpSessions.CHECKS,
                 SITE,
                 site());
     }
@@ -132,7 +138,10 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                                         .orElse(DEFAULT_BODY_MIB),
                                 platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
                                 root,
-                                clientAddress() + uploadSpace() + staticLocations(),
+                                FileServerText.htaccess(application, "$public_scheme")
+                                        + FileServerText.clientAddress(platform)
+                                        + uploadSpace()
+                                        + staticLocations(),
                                 pages(root));
     }
 
@@ -170,17 +179,6 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                 .uploadSpace()
                 .map("temp_path_max_size %s; "::formatted)
                 .orElse("");
-    }
-
-    /** A VCL program adds the loopback address to the field. */
-    private String clientAddress() {
-        return platform.entry().balancers().stream()
-                .map(each -> "set_real_ip_from %s; ".formatted(platform.address(each)))
-                .collect(
-                        Collectors.joining(
-                                "",
-                                "real_ip_header X-Forwarded-For; real_ip_recursive on; set_real_ip_from 127.0.0.1; ",
-                                ""));
     }
 
     private String timeouts() {

@@ -16,14 +16,17 @@ import java.util.stream.Stream;
 record RequestRules(RequestPolicy policy) {
     /**
      * The types leave out text/event-stream, whose responses would each keep a compressor for
-     * hours.
+     * hours. Another site that makes a browser send requests with a user's credentials gets nothing
+     * compressed, because the sizes would reveal the secrets of a page (the BREACH attack).
      */
     private static final List<String> COMPRESSION =
             List.of(
                     "compression algo gzip",
                     "compression type text/html text/plain text/css text/csv text/xml text/javascript"
                             + " application/javascript application/json application/xml image/svg+xml",
-                    "compression minsize-res 1k");
+                    "compression minsize-res 1k",
+                    "http-request set-header Accept-Encoding identity if { req.hdr(sec-fetch-site) -m str cross-site }"
+                            + " { req.hdr(cookie) -m found } || { req.hdr(sec-fetch-site) -m str cross-site } { req.hdr(authorization) -m found }");
 
     /**
      * The rules that compute the paths which a server can derive from a request: the decoded one,
@@ -156,7 +159,6 @@ record RequestRules(RequestPolicy policy) {
      * A pattern has at most one {@code *}, so the time of a match is linear in the path's length.
      */
     private static String regex(String pattern) {
-        return "'(?s)^%s(/|$)'"
-                .formatted(pattern.replaceFirst("/$", "").replace(".", "[.]").replace("*", ".*"));
+        return "'" + RequestPolicy.regex(pattern) + "'";
     }
 }

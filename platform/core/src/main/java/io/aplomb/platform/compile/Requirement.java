@@ -79,6 +79,9 @@ public record Requirement(
             each.deployment().packages().forEach(it -> all.install(each.on(), it, PACKAGE + it));
             if (each.program() instanceof Program.Php) {
                 platform.database().ifPresent(it -> all.phpDriver(each.on(), it.engine()));
+                if (new PhpSessions(platform, each).valkey().isPresent()) {
+                    all.phpModule(each.on(), "php-redis", "redis.so");
+                }
             }
             if (!each.deployment().limits().equals(Deployment.Limits.NONE)) {
                 all.add(
@@ -180,12 +183,14 @@ public record Requirement(
 
         void phpDriver(List<String> on, Engine engine) {
             boolean postgresql = engine.isPostgresql();
-            String module = postgresql ? "pgsql.so" : "mysqli.so";
-            install(
+            phpModule(
                     on,
                     postgresql ? "php-pgsql" : "php-mysql",
-                    "/usr/lib/php/*/" + module,
-                    "/usr/lib64/php/modules/" + module);
+                    postgresql ? "pgsql.so" : "mysqli.so");
+        }
+
+        void phpModule(List<String> on, String name, String module) {
+            install(on, name, "/usr/lib/php/*/" + module, "/usr/lib64/php/modules/" + module);
         }
 
         void account(List<String> on, Account account) {

@@ -334,6 +334,10 @@ final class ApplicationGrammar {
                             new Flag(),
                             "Whether the balancers compress text. Default: true."),
                     optional(
+                            "htaccess",
+                            new Flag(),
+                            "Whether the access rules of .htaccess files apply to PHP scripts and static files. Default: true."),
+                    optional(
                             "static-max-age",
                             DURATION,
                             "The time for which browsers may keep the files of static. Default: the browser decides."),

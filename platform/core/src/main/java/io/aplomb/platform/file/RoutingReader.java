@@ -78,6 +78,7 @@ record RoutingReader(YamlReader yaml, Value application) {
                                 application.texts("unbuffered"),
                                 headers(path),
                                 application.flag("compress", true),
+                                application.flag("htaccess", true),
                                 application
                                         .get("static-max-age")
                                         .map(time -> seconds(time, Integer.MAX_VALUE))));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The rules for the requests of one application. A pattern is a path in which one {@code *} can
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param unbuffered the patterns of the paths whose bodies the entry passes on as they arrive
  * @param headers the fields of responses, by pattern and name; an empty value removes a field
  * @param compress whether the balancers compress text
+ * @param htaccess whether the web servers obey the access rules of {@code .htaccess} files
  * @param staticMaxAgeS the time for which a browser may keep a static file
  */
 public record RequestPolicy(
@@ -29,6 +31,7 @@ public record RequestPolicy(
         List<String> unbuffered,
         Map<String, Map<String, String>> headers,
         boolean compress,
+        boolean htaccess,
         Optional<Integer> staticMaxAgeS) {
     /** The room that a field needs in a balancer's buffer besides its name and value. */
     private static final int FIELD_BYTES = 8;
@@ -40,6 +43,19 @@ public record RequestPolicy(
         redirects = Collections.unmodifiableMap(new TreeMap<>(redirects));
         unbuffered = List.copyOf(unbuffered);
         headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+    }
+
+    /** Returns the regular expression for a pattern, which also matches the paths below it. */
+    public static String regex(String pattern) {
+        return "(?s)^%s(/|$)"
+                .formatted(pattern.replaceFirst("/$", "").replace(".", "[.]").replace("*", ".*"));
+    }
+
+    /** Returns whether {@link #deny} covers a directory. */
+    public boolean denies(String directory) {
+        return deny.stream()
+                .map(pattern -> Pattern.compile(regex(pattern), Pattern.CASE_INSENSITIVE))
+                .anyMatch(pattern -> pattern.matcher(directory + "/").find());
     }
 
     /** Returns the most bytes that {@link #headers} can add to a response. */

@@ -370,6 +370,7 @@ public record Source(
                 warnings.addAll(files(name).warnings());
             }
         }
+        warnings.addAll(HtaccessFiles.warnings(this, contents().main()));
         return warnings;
     }
 
@@ -422,6 +423,7 @@ public record Source(
         Desired desired = Desired.of(site, new LocalFiles(artifacts, texts(site)));
         if (isChecked) {
             CompiledCheck.require(desired, parsed.text());
+            HtaccessFiles.require(this, site);
         }
         return desired;
     }

@@ -1,11 +1,16 @@
 package io.aplomb.platform.node;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -90,6 +95,25 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
                         .map(entry -> entry.at(entry.path().substring(top.length())))
                         .toList();
         return part.isEmpty() ? Optional.empty() : Optional.of(new Manifest("", part).digest());
+    }
+
+    /** Returns the first bytes of the files that have a name, one per character, by their paths. */
+    public Map<String, String> texts(String name, int maxBytes) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        try (SourceTree.Opener opener = new SourceTree.Opener()) {
+            for (Manifest.Entry entry : entries) {
+                if (entry.kind().hasContents() && entry.path().endsWith("/" + name)) {
+                    Path file =
+                            tree.path().resolve(entry.path().substring(tree.name().length() + 1));
+                    try (InputStream in = Channels.newInputStream(opener.open(file))) {
+                        texts.put(
+                                entry.path(),
+                                new String(in.readNBytes(maxBytes), StandardCharsets.ISO_8859_1));
+                    }
+                }
+            }
+        }
+        return texts;
     }
 
     private boolean has(String path) {

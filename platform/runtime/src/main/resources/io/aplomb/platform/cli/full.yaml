@@ -13,7 +13,6 @@ timing: default                   # or fast, or relaxed
 entry:
   address: 192.0.2.100            # a free address, which the clients use
   on: [lb1, lb2]
-  cache: true
   tls: {acme: admin@example.org, domains: [www.example.org]}
 applications:
   shop:

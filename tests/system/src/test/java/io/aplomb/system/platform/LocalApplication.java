@@ -40,6 +40,20 @@ final class LocalApplication {
 
     /** Compiles an application behind an entry that has some keys. */
     LocalApplication(Path directory, String entry, String keys) throws IOException {
+        this(
+                directory,
+                entry,
+                "on: n1, " + keys,
+                """
+                database: {engine: postgresql, on: [n1, n2]}
+                files: {on: [n1, n2, n3], disk: /disk, mount: %s/shared}
+                """
+                        .formatted(directory));
+    }
+
+    /** Compiles an application whose keys name its machines, with any other sections. */
+    LocalApplication(Path directory, String entry, String keys, String sections)
+            throws IOException {
         this.directory = directory;
         this.port = Ports.free();
         String yaml =
@@ -48,11 +62,10 @@ final class LocalApplication {
                 machines: {n1: 127.0.0.1, n2: 127.0.0.2, n3: 127.0.0.3}
                 entry: {%s}
                 applications:
-                  web: {on: n1, port: %d, %s}
-                database: {engine: postgresql, on: [n1, n2]}
-                files: {on: [n1, n2, n3], disk: /disk, mount: %s/shared}
+                  web: {port: %d, %s}
+                %s
                 """
-                        .formatted(entry, port, keys, directory);
+                        .formatted(entry, port, keys, sections);
         Source source =
                 Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString());
         this.desired = source.compile(source.contents().main());
@@ -110,6 +123,7 @@ final class LocalApplication {
         String text =
                 desired.file("n1", Desired.HAPROXY)
                         .replace(desired.databaseRoute(), "")
+                        .replaceAll("(?m)^listen valkey.*\\n( .*\\n)*", "")
                         .replace("bind :80", "bind 127.0.0.1:" + entryPort)
                         .replace(LogFiles.ACCESS, directory + "/access");
         return Files.writeString(directory.resolve("haproxy.cfg"), text);

@@ -10,6 +10,7 @@ import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.SystemTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +46,7 @@ class PhpInstanceTest {
         Path files = Files.createDirectories(directory.resolve("shared/web"));
         Files.writeString(root.resolve("index.php"), INDEX);
         Files.writeString(root.resolve("own.php"), UPLOAD);
+        Files.writeString(root.resolve("count.php"), PhpSessionsTest.COUNTER);
         Files.writeString(root.resolve("fail.php"), "<?php missing();");
         Files.writeString(root.resolve("kill.php"), "<?php posix_kill(posix_getppid(), 9);");
         Files.writeString(root.resolve("style.css"), "p {}");
@@ -89,6 +91,8 @@ class PhpInstanceTest {
         checkRequests();
         checkUploads();
         checkDotFiles();
+        checkHtaccess();
+        checkSessions();
         assertThat(application.get("/media/a.png")).contains("max-age=3600");
         assertThat(application.get("/own.php")).doesNotContain("max-age");
         assertThat(application.get("/own.php", "Content-Length: 1048577")).contains(" 413 ");
@@ -111,6 +115,57 @@ class PhpInstanceTest {
         assertThat(application.get("/media/.well-known/a")).endsWith("shown");
         for (String path : List.of(".user.ini", "%2euser.ini", "deep/.user.ini", ".git/config")) {
             assertThat(application.get("/media/" + path)).as(path).contains(" 404 ");
+        }
+    }
+
+    /** The files appear while the instance runs, as when a plugin writes them. */
+    private void checkHtaccess() throws Exception {
+        Path paid = Files.createDirectories(directory.resolve("shared/web/paid files/2026"));
+        Files.writeString(paid.resolve("a.pdf"), "paid");
+        Path data = Files.createDirectory(directory.resolve("public/data"));
+        Files.writeString(data.resolve("index.php"), UPLOAD);
+        List<String> paths =
+                List.of(
+                        "/linked/paid%20files/2026/a.pdf",
+                        "/media/paid%20files/2026/a.pdf",
+                        "/data/",
+                        "/data/index.php/a",
+                        "//%64ata/index.php");
+        for (String path : paths) {
+            assertThat(application.get(path)).as(path).contains(" 200 ");
+        }
+
+        Files.writeString(paid.resolveSibling(".htaccess"), "deny from all");
+        Files.writeString(data.resolve(".htaccess"), "<Files *.php>\nRequire ip 192.0.2\n</Files>");
+
+        for (String path : paths) {
+            assertThat(application.get(path)).as(path).contains(" 403 ");
+        }
+        assertThat(application.get("/data/", "X-Forwarded-For: 192.0.2.7")).endsWith("executed");
+        assertThat(application.log("server"))
+                .contains("access forbidden by " + data + "/.htaccess");
+
+        Files.writeString(
+                paid.resolve(".htaccess"),
+                "Allow from all\nRewriteEngine on\nRewriteCond %{HTTPS} on\nRewriteRule (.*) /index.php?f=$1 [END]");
+        assertThat(application.get(paths.getFirst(), "X-Forwarded-Proto: https"))
+                .contains("/index.php - f=a.pdf on ");
+        assertThat(application.get(paths.getFirst())).endsWith("paid");
+    }
+
+    private void checkSessions() throws Exception {
+        Path sessions = directory.resolve("shared/web/.php-sessions-web");
+        assertThat(application.get("/count.php", "X-Forwarded-For: 127.0.0.1")).endsWith("count 1");
+        assertThat(sessions).as("after a health check").isEmptyDirectory();
+
+        assertThat(application.get("/count.php", "Cookie: PHPSESSID=abc")).endsWith("count 1");
+        assertThat(application.get("/count.php", "Cookie: PHPSESSID=abc")).endsWith("count 2");
+
+        assertThat(sessions.resolve("sess_abc")).exists();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(sessions)))
+                .isEqualTo("rwx------");
+        for (String prefix : List.of("/linked", "/media")) {
+            assertThat(application.get(prefix + "/.php-sessions-web/sess_abc")).contains(" 404 ");
         }
     }
 

@@ -26,8 +26,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +41,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -304,6 +309,37 @@ class RequestRulesTest {
     }
 
     @Test
+    void requestOfAnotherSite_withCredentials_getsNothingCompressed() {
+        String crossSite = GZIP + "Sec-Fetch-Site: cross-site\r\n";
+        assertThat(get(SHOP, "/page", crossSite + "Cookie: a=b\r\n")).endsWith(TEXT);
+        assertThat(get(SHOP, "/page", crossSite + "Authorization: Basic YTpi\r\n")).endsWith(TEXT);
+        assertThat(get(SHOP, "/page", crossSite)).contains(": gzip");
+        assertThat(get(SHOP, "/page", GZIP + "Cookie: a=b\r\n")).contains(": gzip");
+    }
+
+    @Test
+    void responseWithoutALifetime_isNotGivenToAnotherUser() {
+        assertThat(get(SHOP, "/account", "X-Api-Key: ada\r\n")).contains("[ada]");
+        assertThat(get(SHOP, "/account", "X-Api-Key: bob\r\n")).contains("[bob]");
+    }
+
+    @Test
+    void connectionToAnInstance_servesOneClient() {
+        String twice = "GET /port HTTP/1.1\r\nHost: a.example\r\n\r\nGET /port";
+        List<String> ports =
+                Pattern.compile("(?i)x-port: (\\d+)")
+                        .matcher(
+                                send("127.0.0.1", twice, "a.example", "")
+                                        + send("127.0.0.9", twice, "a.example", ""))
+                        .results()
+                        .map(found -> found.group(1))
+                        .toList();
+
+        assertThat(ports).hasSize(4);
+        assertThat(ports.subList(0, 2)).doesNotContainAnyElementsOf(ports.subList(2, 4));
+    }
+
+    @Test
     void staticFile_hasALifetime_unlessItIsMissing() {
         assertThat(get(SHOP, "/assets/a.css", GZIP)).contains("max-age=3600", ": gzip");
         assertThat(get(SHOP, "/assets/b.css", ""))
@@ -344,6 +380,22 @@ class RequestRulesTest {
                                 "/a/%252e%252e/secret",
                                 "/.aplomb-previous/a/.env"))
                 .allSatisfy(path -> assertThat(get.apply(path)).startsWith("HTTP/1.1 404"));
+
+        programs.removeLast().stop();
+        Files.getFileAttributeView(
+                        directory.resolve(".aplomb-static-web"),
+                        BasicFileAttributeView.class,
+                        LinkOption.NOFOLLOW_LINKS)
+                .setTimes(FileTime.from(Instant.now().minus(Duration.ofMinutes(17))), null, null);
+        run(directory, "later", parameters);
+        Polling.await(
+                "the file server",
+                () -> get.apply("/a/3.css").endsWith("release 3"),
+                () -> get.apply("/a/3.css"));
+        assertThat(get.apply("/a/2.css")).startsWith("HTTP/1.1 404");
+
+        Files.writeString(directory.resolve("v3/assets/.htaccess"), "Require all denied");
+        assertThat(get.apply("/a/3.css")).startsWith("HTTP/1.1 403");
     }
 
     /** Writes the files of a release, and returns its file server. */
@@ -363,7 +415,7 @@ class RequestRulesTest {
         local.put("log", directory.resolve(name + ".log").toString());
         local.put(
                 "command",
-                "export PATH=%s:$PATH JAVA_HOME=%s; %s"
+                "export PATH=%s:$PATH HOME=%<s JAVA_HOME=%s; %s"
                         .formatted(
                                 directory,
                                 System.getProperty("java.home"),
@@ -396,7 +448,15 @@ class RequestRulesTest {
             fields.add(
                     "X-Server", name + " " + exchange.getRequestHeaders().get("X-Forwarded-Host"));
             fields.add("Content-Type", "text/html; charset=utf-8");
-            fields.add("Cache-Control", "max-age=60");
+            fields.add("X-Port", "" + exchange.getRemoteAddress().getPort());
+            switch (exchange.getRequestURI().getPath()) {
+                case "/account" ->
+                        fields.add(
+                                "ETag",
+                                "\"%s\"".formatted(exchange.getRequestHeaders().get("X-Api-Key")));
+                case "/port" -> {}
+                default -> fields.add("Cache-Control", "max-age=60");
+            }
             exchange.sendResponseHeaders(200, text.length());
             exchange.getResponseBody().write(text.getBytes(StandardCharsets.US_ASCII));
         }

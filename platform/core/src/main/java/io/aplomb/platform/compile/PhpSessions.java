@@ -1,0 +1,122 @@
+package io.aplomb.platform.compile;
+
+import io.aplomb.cluster.controller.SecretReferences;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Platform;
+import io.aplomb.platform.model.Program;
+import io.aplomb.platform.model.Valkey;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The place of the sessions that PHP itself keeps for an application: its Valkey, its shared files,
+ * or else its home directory on each machine. The application can override the settings.
+ */
+record PhpSessions(Platform platform, Application application) {
+    /** The variable that holds {@link #path}. */
+    static final String VARIABLE = "PHP_SESSIONS";
+
+    /**
+     * The part of an instance's command that creates the directory. An account without a home
+     * directory uses the instance's private one, {@code $d}.
+     */
+    static final String PREPARATION =
+            """
+            case $PHP_SESSIONS in /*) mkdir -p -m 700 "$PHP_SESSIONS" || exit;; \
+            .*) PHP_SESSIONS=$HOME/$PHP_SESSIONS; mkdir -p -m 700 "$PHP_SESSIONS" 2>/dev/null || PHP_SESSIONS=$d;; esac; \
+            """;
+
+    /**
+     * The PHP code that keeps the sessions of health checks in the private directory, where they
+     * expire at once. A check comes from the loopback address, and names no browser.
+     */
+    static final String CHECKS =
+            """
+            if (getenv('REMOTE_ADDR') === '127.0.0.1' && !getenv('HTTP_USER_AGENT') && !getenv('HTTP_COOKIE') && function_exists('ini_set')) \
+            { foreach (['save_handler' => 'files', 'save_path' => '@PRIVATE@/checks', 'gc_divisor' => '1', 'gc_maxlifetime' => '10'] as $aplomb_key => $aplomb_value) \
+            @ini_set('session.' . $aplomb_key, $aplomb_value); unset($aplomb_key, $aplomb_value); }\
+            """;
+
+    /** The last of Valkey's databases, which an application that empties its cache leaves alone. */
+    private static final int DATABASE = 15;
+
+    /**
+     * The end of the cookie that names an instance, which must outlast a session's. With Max-Age,
+     * some clients send its value back in quotes (RFC 2965).
+     */
+    private static final String COOKIE_END = "Thu, 31 Dec 2099 00:00:00 GMT";
+
+    Optional<Valkey> valkey() {
+        return platform.valkeys().stream()
+                .filter(each -> each.application().equals(application.name()))
+                .findFirst();
+    }
+
+    /** Returns {@code session.save_path}. No web server sends a name that begins with a dot. */
+    String path() {
+        String name = ".php-sessions-" + application.name();
+        return valkey().map(
+                        each ->
+                                "tcp://127.0.0.1:%d?database=%d&auth=%s"
+                                        .formatted(
+                                                each.localPort(),
+                                                DATABASE,
+                                                SecretReferences.inUrl(each.secret())))
+                .orElse(platform.files().isPresent() ? "${FILES}/" + name : name);
+    }
+
+    /**
+     * Returns the settings of the pool. Debian turns PHP's removal of expired files off, in favor
+     * of a timer that knows only the directory of php.ini. In Valkey, requests of one session must
+     * wait for each other as they do for a file.
+     */
+    String settings() {
+        String common =
+                " php_value[session.save_path] = \"${PHP_SESSIONS}\"; php_value[session.gc_probability] = 1;";
+        if (valkey().isEmpty()) {
+            return common + " php_value[session.save_handler] = files;";
+        }
+        return common
+                + (" php_value[session.save_handler] = redis; php_value[redis.session.locking_enabled] = 1;"
+                                + " php_value[redis.session.lock_retries] = -1; php_value[redis.session.lock_expire] = %d;")
+                        .formatted(
+                                application
+                                        .routing()
+                                        .policy()
+                                        .timeoutS()
+                                        .orElse(BalancerText.DEFAULT_TIMEOUT_S));
+    }
+
+    /**
+     * Returns whether the balancers must keep each client on one instance, with their own cookie.
+     */
+    boolean needsCookie() {
+        return application.program() instanceof Program.Php
+                && valkey().isEmpty()
+                && platform.files().isEmpty()
+                && !application.single()
+                && application.on().size() > 1
+                && application.routing().sessionCookie().isEmpty();
+    }
+
+    /**
+     * Returns the backend's lines for that cookie. Only a client that has or gets another cookie
+     * can have a session, so the responses to all others can still be cached.
+     */
+    List<String> cookieRules() {
+        if (!needsCookie()) {
+            return List.of();
+        }
+        String name = "aplomb-" + application.name();
+        // A payment or a login can come back with a POST from another site.
+        String scope = platform.entry().tls().isPresent() ? "; Secure; SameSite=None" : "";
+        return List.of(
+                "cookie " + name,
+                "http-request set-var-fmt(txn.instance) %%[req.cook(%s)] if { req.hdr(cookie) -m found }"
+                        .formatted(name),
+                ("http-response add-header Set-Cookie \"%s=%%s; Path=/; Expires=%s; HttpOnly%s\""
+                                + " if { res.hdr(set-cookie) -m found } || { srv_name,strcmp(txn.instance) -m int lt 0 }"
+                                + " || { srv_name,strcmp(txn.instance) -m int gt 0 }")
+                        .formatted(name, COOKIE_END, scope));
+    }
+}
