@@ -21,6 +21,8 @@ final class ActionTargets {
                     matching(snapshot, machine, status -> hasServer(status, backend, server));
             case Action.Membership change ->
                     matching(snapshot, change.machine(), status -> concerns(change, status));
+            case Action.OrderCertificates(String machine) ->
+                    matching(snapshot, Optional.of(machine), status -> !status.proxies().isEmpty());
             case Action.HandOver(String virtualIp) ->
                     matching(snapshot, Optional.empty(), status -> holds(status, virtualIp));
             case Action.OfMonitor(String group, String service, var _) ->
@@ -94,6 +96,7 @@ final class ActionTargets {
                             .formatted(virtualIp);
             case Action.OfMonitor(String group, String service, var _) ->
                     "no machine monitors '%s' of '%s'".formatted(service, group);
+            case Action.OrderCertificates(String machine) -> "no load balancer runs on " + machine;
             case Action.OfNode(String node, var _) -> "no process manages " + node;
             case Action.OfResource(String resource, var _, var _) ->
                     "no process manages " + resource;

@@ -1,5 +1,6 @@
 package io.aplomb.doctor.gather;
 
+import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
@@ -251,6 +252,11 @@ public final class FactGatherer {
             if (config == null) {
                 continue;
             }
+            // The status reports a certificate that has not been issued, with the reason.
+            config.acmeCertificates().stream()
+                    .map(AcmeCertificate::file)
+                    .filter(path -> Files.notExists(Path.of(path)))
+                    .forEach(known::add);
             String named = config.global().process().user();
             String user = named == null ? "" : named;
             for (Proxy proxy : config.proxies()) {

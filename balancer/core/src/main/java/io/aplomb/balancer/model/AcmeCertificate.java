@@ -8,10 +8,11 @@ import java.util.List;
  *
  * @param file the file that stores it with its key, named by {@code crt} on a {@code bind} line
  * @param domains the domains it covers; the first is the subject
+ * @param scheduled whether it is ordered without {@code acme renew}
  * @param position the line that requests it
  */
 public record AcmeCertificate(
-        String file, AcmeAuthority authority, List<String> domains, SourcePosition position) {
+        String file, AcmeAuthority authority, List<String> domains, boolean scheduled, SourcePosition position) {
 
     public AcmeCertificate {
         domains = List.copyOf(domains);

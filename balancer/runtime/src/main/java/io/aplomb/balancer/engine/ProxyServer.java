@@ -224,7 +224,7 @@ public final class ProxyServer {
 
     /** Returns the loaded certificates that expire first. */
     public List<CertificateStatus> certificates() {
-        return services.tls().firstToExpire();
+        return services.tls().firstToExpire().stream().map(renewals()::withOrder).toList();
     }
 
     /**

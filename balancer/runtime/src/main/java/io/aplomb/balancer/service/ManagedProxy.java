@@ -63,6 +63,10 @@ final class ManagedProxy implements ManagedService {
             case Action.Weight(var _, String backend, String name, int weight) ->
                     set(backend, name, "weight " + weight, "has the weight " + weight);
             case Action.Membership change -> new MembershipActions(server).act(change);
+            case Action.OrderCertificates _ -> {
+                server.renewals().retry();
+                yield Optional.of(new ActionOutcome(true, "the order has been started"));
+            }
             case Action.OfNode _, Action.OfResource _, Action.HandOver _, Action.OfMonitor _ ->
                     Optional.empty();
         };

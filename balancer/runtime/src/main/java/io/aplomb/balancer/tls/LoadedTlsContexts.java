@@ -432,27 +432,6 @@ public final class LoadedTlsContexts implements TlsContexts {
         change(now -> now.withCertificate(file, renewed));
     }
 
-    /**
-     * Returns whether PEM text holds another certificate for the same domains that should replace
-     * the loaded one, because that is a placeholder, lacks a domain, or is not more recent.
-     */
-    public boolean isSupersededBy(AcmeCertificate wanted, String pem)
-            throws GeneralSecurityException {
-        X509Certificate offered = Pem.certificate(pem);
-        if (!wanted.domains().stream().allMatch(name -> CertificateNames.covers(offered, name))) {
-            throw new GeneralSecurityException("it does not cover " + wanted.domains());
-        }
-        PemBundle loaded = files.certificates().get(wanted.file());
-        if (loaded == null
-                || validity(wanted.file()) == null
-                || !covers(wanted.file(), wanted.domains())) {
-            return true;
-        }
-        X509Certificate own = loaded.certificates().getFirst();
-        return !offered.equals(own)
-                && !offered.getNotBefore().toInstant().isBefore(own.getNotBefore().toInstant());
-    }
-
     /** The validity period of a certificate. */
     public record Validity(Instant from, Instant until) {}
 
@@ -495,16 +474,9 @@ public final class LoadedTlsContexts implements TlsContexts {
         return all.subList(0, Math.min(all.size(), MAX_REPORTED));
     }
 
-    /** Returns whether the file's certificate covers all the given names. */
-    public boolean covers(String file, List<String> names) {
-        PemBundle bundle = files.certificates().get(file);
-        return bundle != null
-                && !bundle.certificates().isEmpty()
-                && names.stream()
-                        .allMatch(
-                                name ->
-                                        CertificateNames.covers(
-                                                bundle.certificates().getFirst(), name));
+    /** Returns those of some names for which a certificate is valid. */
+    public static List<String> covered(X509Certificate certificate, List<String> names) {
+        return names.stream().filter(name -> CertificateNames.covers(certificate, name)).toList();
     }
 
     /** Applies a change like {@link #change}. Returns the error message, or null on success. */

@@ -1,5 +1,9 @@
 package io.aplomb.balancer.engine;
 
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
@@ -20,6 +24,7 @@ final class AcmeServer implements AutoCloseable {
 
     private final int port = Ports.free();
     private final int managementPort = Ports.free();
+    private final int namesPort = Ports.free();
     private final Process dnsServer;
     private final Process authority;
 
@@ -63,7 +68,7 @@ final class AcmeServer implements AutoCloseable {
                                 "-tlsalpn01",
                                 "",
                                 "-management",
-                                "127.0.0.1:0"));
+                                "127.0.0.1:" + namesPort));
         this.authority =
                 start(
                         directory,
@@ -74,6 +79,7 @@ final class AcmeServer implements AutoCloseable {
                                 "-dnsserver",
                                 "127.0.0.1:" + namePort));
         awaitPort(dnsServer, namePort);
+        awaitPort(dnsServer, namesPort);
         awaitPort(authority, port);
     }
 
@@ -104,6 +110,16 @@ final class AcmeServer implements AutoCloseable {
             return true;
         } catch (IOException notYet) {
             return false;
+        }
+    }
+
+    /** Makes a name lead to another loopback address, or to this machine's again. */
+    void setMoved(String name, boolean moved) throws Exception {
+        URI operation = URI.create("http://127.0.0.1:%d/%s-a".formatted(namesPort, moved ? "add" : "clear"));
+        String body = "{\"host\": \"%s.\", \"addresses\": [\"127.0.0.2\"]}".formatted(name);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(operation).POST(HttpRequest.BodyPublishers.ofString(body)).build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.aplomb.balancer.engine;
 
+import java.util.Objects;
+import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Polling;
@@ -91,6 +93,57 @@ class AcmeTest {
                 assertThat(folder.resolve("pebble.log")).content().containsOnlyOnce("Added order");
             }
         }
+    }
+
+    @Test
+    void namesThatFail_areReportedWithTheirReasons_andDoNotBlockTheOthers() throws Exception {
+        try (AcmeServer authority = new AcmeServer(folder, httpPort, tlsPort)) {
+            authority.setMoved("www.example.test", true);
+            authority.setMoved("example.test", true);
+            String config = config(authority.directory());
+            try (var running = ServerUnderTest.start(config.replace(",example.test", ",example.test,not_valid.test"))) {
+                CertificateOrder none = awaitAttempt(running, 0);
+                assertThat(none.placeholder()).isTrue();
+                assertThat(none.failure()).contains("www.example.test is not proved", "refused", "not_valid.test is refused");
+
+                authority.setMoved("www.example.test", false);
+                running.server().renewals().retry();
+                CertificateOrder some = awaitAttempt(running, none.endedMs());
+                assertThat(some.missing()).containsExactly("example.test", "not_valid.test");
+                assertThat(some.failure()).doesNotContain("www.");
+                X509Certificate partial = presented();
+                assertThat(partial.getIssuerX500Principal().getName()).contains("Pebble");
+
+                running.server().renewals().retry();
+                awaitAttempt(running, some.endedMs());
+                assertThat(presented()).isEqualTo(partial);
+
+                authority.setMoved("example.test", false);
+                running.reload(config);
+                assertThat(awaitAttempt(running, 0).isComplete()).isTrue();
+                assertThat(presented().getSubjectAlternativeNames()).hasSize(2);
+            }
+        }
+    }
+
+    @Test
+    void scheduler_turnedOff_ordersOnlyOnRequest() throws Exception {
+        try (AcmeServer authority = new AcmeServer(folder, httpPort, tlsPort);
+                var running = ServerUnderTest.start(config(authority.directory()).replace("httpclient.", "acme.scheduler off\n    httpclient."))) {
+            assertThat(running.server().certificates().getFirst().order()).isNull();
+            assertThat(running.server().command("acme status")).contains("Scheduled\t-");
+
+            running.server().command("acme renew " + folder.resolve("site.pem"));
+
+            awaitIssued();
+            assertThat(folder.resolve("pebble.log")).content().containsOnlyOnce("Added order");
+        }
+    }
+
+    private static CertificateOrder awaitAttempt(ServerUnderTest running, long knownMs) throws Exception {
+        Supplier<CertificateOrder> order = () -> Objects.requireNonNull(running.server().certificates().getFirst().order());
+        Polling.await("an attempt", () -> order.get().endedMs() != knownMs, () -> "" + order.get());
+        return order.get();
     }
 
     @Test

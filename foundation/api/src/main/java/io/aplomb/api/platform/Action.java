@@ -37,6 +37,9 @@ public sealed interface Action {
         }
     }
 
+    /** Makes a machine's load balancer order the certificates that lack a name or have failed. */
+    record OrderCertificates(String machine) implements Action {}
+
     /** Makes the current owner of a virtual IP hand it over to the next machine. */
     record HandOver(String virtualIp) implements Action {}
 

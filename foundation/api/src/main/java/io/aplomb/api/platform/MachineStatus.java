@@ -107,4 +107,9 @@ public record MachineStatus(
             String summary,
             long sinceMs,
             String acknowledged) {}
+
+    /** Returns the certificates that its load balancers report. */
+    public List<ProxyStatus.CertificateStatus> certificates() {
+        return proxies.stream().flatMap(proxy -> proxy.certificates().stream()).toList();
+    }
 }

@@ -55,12 +55,45 @@ public record ProxyStatus(
      */
     public record Bugs(long count, long ageMs, String last) {}
 
-    /** A loaded certificate, with its period of validity in epoch milliseconds. */
-    public record CertificateStatus(String file, long fromMs, long untilMs) {
+    /**
+     * The state of a certificate that the balancer orders by ACME. Times are in epoch milliseconds.
+     *
+     * @param names those that are wanted
+     * @param missing those of them for which the loaded certificate is not valid
+     * @param failure why the last attempt has not given a certificate for all names; empty if it
+     *     has, or if another balancer has made it
+     * @param endedMs the end of the last attempt, or 0
+     * @param nextMs the time of the next one
+     */
+    public record CertificateOrder(
+            List<String> names, List<String> missing, String failure, long endedMs, long nextMs) {
+        /** Returns whether the certificate is valid for none of the names. */
+        public boolean placeholder() {
+            return missing.size() == names.size();
+        }
+
+        /** Returns whether no name is missing, and no renewal has failed. */
+        public boolean isComplete() {
+            return missing.isEmpty() && failure.isEmpty();
+        }
+    }
+
+    /**
+     * A loaded certificate, with its period of validity in epoch milliseconds.
+     *
+     * @param order null unless the balancer orders it
+     */
+    public record CertificateStatus(
+            String file, long fromMs, long untilMs, @Nullable CertificateOrder order) {
         /** Automatic renewal begins with a third of the lifetime left, and comes first. */
         private static final int LIFETIME_SHARE = 4;
 
         private static final long MAX_NOTICE_MS = Duration.ofDays(21).toMillis();
+
+        /** Creates the status of a certificate that is not ordered. */
+        public CertificateStatus(String file, long fromMs, long untilMs) {
+            this(file, fromMs, untilMs, null);
+        }
 
         /** Returns whether it has expired, or will so soon that its renewal is overdue. */
         public boolean needsRenewal(long nowMs) {

@@ -48,6 +48,7 @@ record MachineChecks(Facts facts, Problems problems) {
         }
 
         checkBalancers();
+        new OrderCheck(facts, problems).run();
         new TreeMap<>(facts.service().entryFaults()).forEach(this::addEntryFault);
         facts.addresses().forEach(this::checkAddress);
         facts.snapshot().machines().stream()
@@ -149,6 +150,9 @@ record MachineChecks(Facts facts, Problems problems) {
     }
 
     private void checkCertificate(String machine, CertificateStatus certificate) {
+        if (certificate.order() != null && certificate.order().placeholder()) {
+            return;
+        }
         long leftMs = certificate.untilMs() - facts.snapshot().atMs();
         Instant until = Instant.ofEpochMilli(certificate.untilMs());
         if (leftMs < 0) {

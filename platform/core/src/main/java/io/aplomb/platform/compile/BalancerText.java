@@ -79,12 +79,14 @@ record BalancerText(Platform platform) {
             """;
 
     /**
-     * The rule that stores only what has an explicit lifetime. Many frameworks give every response
+     * The rules that store only what has an explicit lifetime. Many frameworks give every response
      * an ETag, also one for a user who has logged in with a field that the cache does not know.
      */
-    private static final String STORE =
-            "http-response cache-store pages if !{ res.hdr(set-cookie) -m found }"
-                    + " { res.hdr(cache-control) -i -m reg '^(s-maxage|max-age)=0*[1-9]' }";
+    private static final List<String> STORE =
+            List.of(
+                    "acl lasting res.hdr(cache-control) -i -m reg '^(s-maxage|max-age)=0*[1-9]'",
+                    "acl lasting res.hdr(cdn-cache-control) -i -m reg '^max-age=0*[1-9]'",
+                    "http-response cache-store pages if lasting !{ res.hdr(set-cookie) -m found }");
 
     private static final String FORWARDED_HOST =
             "http-request set-header X-Forwarded-Host %[req.fhdr(host)] if { req.fhdr(host) -m found }";
@@ -174,6 +176,9 @@ record BalancerText(Platform platform) {
         global.addAll(roomForHeaders());
         if (entry.tls().orElse(null) instanceof Entry.Acme acme && acme.caFile().isPresent()) {
             global.add("httpclient.ssl.ca-file " + acme.caFile().get());
+        }
+        if (entry.tls().orElse(null) instanceof Entry.Acme acme && !acme.ordered()) {
+            global.add("acme.scheduler off");
         }
         StringBuilder text = new StringBuilder(section("global", global));
         text.append(DEFAULTS);
@@ -350,7 +355,7 @@ record BalancerText(Platform platform) {
         }
         if (platform.entry().cache()) {
             lines.add("http-request cache-use pages unless { req.hdr(cookie) -m found }");
-            lines.add(STORE);
+            lines.addAll(STORE);
         }
         lines.add("option httpchk");
         // Without linger, a check resets its connection, which many servers log as an error.

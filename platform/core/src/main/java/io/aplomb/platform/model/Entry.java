@@ -86,10 +86,16 @@ public record Entry(
      *
      * @param directory the URL of the authority
      * @param caFile the certificates by which the balancers verify that URL, if not the system's
+     * @param ordered false if the balancers only have a placeholder
      */
     public record Acme(
-            String contact, List<String> domains, String directory, Optional<String> caFile)
-            implements Tls {}
+            String contact, List<String> domains, String directory, Optional<String> caFile, boolean ordered)
+            implements Tls {
+        /** A public authority cannot reach a lab, whose balancers therefore keep a placeholder. */
+        private Acme inLab() {
+            return new Acme(contact, domains, directory, caFile, caFile.isPresent());
+        }
+    }
 
     /** Returns the first word of a command that begins with {@code ./}, which is a local file. */
     public static Optional<String> script(String command) {
@@ -126,7 +132,7 @@ public record Entry(
                 cache,
                 vcl,
                 haproxy,
-                tls,
+                tls.map(each -> each instanceof Acme acme ? acme.inLab() : each),
                 ipv6,
                 clients);
     }

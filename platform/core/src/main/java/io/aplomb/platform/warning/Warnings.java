@@ -26,6 +26,7 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
 
     private static final long REDUCED_LIMIT_MS = Duration.ofHours(1).toMillis();
 
+    private static final String MISSING_NAME = "certificate-incomplete";
     private static final String CERTIFICATE = "certificate-expiring";
     private static final String DISK = "disk-filling";
     private static final String DISK_ALARM = "disk-full-soon";
@@ -69,7 +70,14 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
 
     /** Returns the state after an examination of the certificates in a verdict. */
     public Warnings withCertificates(PlatformVerdict verdict) {
-        return with(
+        // A certificate for none of the names is an outage, which has its alarm.
+        Optional<String> missing =
+                verdict.allProblems().stream()
+                        .filter(problem -> problem.kind() == ProblemKind.CERTIFICATE_MISSING)
+                        .filter(problem -> problem.impact() != PlatformProblem.Impact.OUTAGE)
+                        .map(PlatformProblem::withCommand)
+                        .findFirst();
+        return with(MISSING_NAME, "", missing).with(
                 CERTIFICATE,
                 "",
                 verdict.allProblems().stream()

@@ -1,5 +1,6 @@
 package io.aplomb.platform.apply;
 
+import java.net.URI;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.model.Element;
@@ -414,8 +415,13 @@ public final class Applier {
                 plan.changes().isEmpty()
                         ? "No changes: %s matches the file.".formatted(name)
                         : "Applied %d change(s) to %s.".formatted(plan.changes().size(), name));
+        EntryCertificate.Result certificate =
+                plan.isPartial()
+                        ? EntryCertificate.Result.COMPLETE
+                        : new EntryCertificate(cluster, desired.platform()).obtain(out);
         if (!plan.isPartial()) {
-            Duration limit = plan.changes().isEmpty() || !allPresent ? Duration.ZERO : HEALTH_LIMIT;
+            boolean settled = plan.changes().isEmpty() || certificate.problem().isPresent();
+            Duration limit = settled || !allPresent ? Duration.ZERO : HEALTH_LIMIT;
             Optional<String> _ =
                     cluster.poll(
                             limit,
@@ -425,15 +431,12 @@ public final class Applier {
             List<String> problems = Health.problems(desired, cluster.snapshot());
             problems.forEach(each -> out.accept("Warning: " + each));
             if (problems.isEmpty() && Health.isActive(cluster.snapshot())) {
-                desired.platform()
-                        .applications()
-                        .forEach(
-                                each ->
-                                        out.accept(
-                                                "%s is at %s"
-                                                        .formatted(
-                                                                each.name(),
-                                                                desired.publicUrl(each))));
+                for (Application each : desired.platform().applications()) {
+                    URI url = desired.publicUrl(each);
+                    if (certificate.missing().stream().noneMatch(host -> host.equalsIgnoreCase(url.getHost()))) {
+                        out.accept("%s is at %s".formatted(each.name(), url));
+                    }
+                }
             }
         }
         plan.notes().forEach(each -> out.accept("Note: " + each));
@@ -444,6 +447,10 @@ public final class Applier {
                 cluster.await(
                         REFRESH_LIMIT, new EntryAddress(cluster, Desired.IPV6_ADDRESS)::problem);
             }
+        }
+        // After a loss, the DNS is moved once the new machines serve.
+        if (certificate.problem().isPresent() && rebuild.isEmpty() && replaced.isEmpty()) {
+            throw new IOException(certificate.problem().get());
         }
     }
 }

@@ -60,7 +60,7 @@ public interface Cluster extends CommandSession {
     void configure(String file, String text, List<String> machines, int watchS) throws IOException;
 
     /** Changes the state of a load balancer's server. */
-    void act(Action.OfServer action) throws IOException;
+    void act(Action action) throws IOException;
 
     /** Returns the number of steps of a plan that may use this object at the same time. */
     default int concurrentSteps() {

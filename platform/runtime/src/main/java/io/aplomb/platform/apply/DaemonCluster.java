@@ -186,7 +186,7 @@ public final class DaemonCluster implements Cluster {
     }
 
     @Override
-    public void act(Action.OfServer action) throws IOException {
+    public void act(Action action) throws IOException {
         requireDone(platform.act(action, user));
     }
 

@@ -1,5 +1,7 @@
 package io.aplomb.platform.apply;
 
+import java.util.List;
+import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +48,25 @@ class EntryTest {
         Files.delete(pem);
         Source copy = Source.readBundle(directory.resolve("bundle"));
         assertThat(copy.compile(copy.contents().main())).isEqualTo(expected);
+    }
+
+    @Test
+    void orderThatFails_failsTheRunWithItsReason_andIsRepeatedByTheNext() throws Exception {
+        List<String> names = List.of("www.example.org", "example.org");
+        String file = file("tls: {acme: a@example.org, domains: [www.example.org, example.org]}");
+        FakePlatform platform = new FakePlatform(directory);
+        platform.cluster.order = new CertificateOrder(names, names, "", 0, 0);
+        platform.cluster.nextOrder = new CertificateOrder(names, names.subList(0, 1), "no answer", 1, 0);
+
+        assertThatThrownBy(() -> platform.apply(file))
+                .hasMessageContaining("no certificate for www.example.org: no answer")
+                .hasMessageContaining("leads only to 192.0.2.100");
+        assertThat(platform.printed.toString()).doesNotContain("https://", "[rollback]");
+
+        platform.cluster.nextOrder = new CertificateOrder(names, List.of(), "", 2, 0);
+
+        assertThat(platform.apply(file)).isEmpty();
+        assertThat(platform.printed.toString()).contains("is at https://www.example.org/");
     }
 
     @Test

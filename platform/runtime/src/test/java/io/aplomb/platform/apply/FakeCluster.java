@@ -1,5 +1,6 @@
 package io.aplomb.platform.apply;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.Action;
@@ -141,6 +142,12 @@ final class FakeCluster implements Cluster {
 
     /** The bugs of the balancers, by machine. */
     final Map<String, ProxyStatus.Bugs> bugs = new HashMap<>();
+
+    /** The state of the balancers' certificate, and what it becomes with another order. */
+    ProxyStatus.@Nullable CertificateOrder order;
+
+    ProxyStatus.@Nullable CertificateOrder nextOrder;
+
 
     final Set<String> killed = new HashSet<>();
 
@@ -508,7 +515,7 @@ final class FakeCluster implements Cluster {
                         List.of(),
                         List.of(backend),
                         List.of(),
-                        List.of(),
+                        order == null ? List.of() : List.of(new ProxyStatus.CertificateStatus("site.pem", 0, Long.MAX_VALUE / 2, order)),
                         bugs.get(machine));
         return new MachineStatus(
                 machine,
@@ -719,7 +726,11 @@ final class FakeCluster implements Cluster {
     }
 
     @Override
-    public void act(Action.OfServer action) throws IOException {
+    public void act(Action any) throws IOException {
+        if (!(any instanceof Action.OfServer action)) {
+            order = nextOrder;
+            return;
+        }
         String server = action.machine().orElseThrow() + " " + action.server();
         change(
                 action.verb() + " " + server,

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Mutable {@code httpclient.*} settings of the global section (manual 3.1). */
+/** Mutable {@code httpclient.*} and {@code acme.*} settings of the global section (manual 3.1). */
 final class HttpClientDraft {
+
+    /** The value of {@code acme.scheduler}. */
+    boolean schedulesAcme = true;
 
     private @Nullable String caFile;
     private boolean verifies = true;
@@ -16,6 +19,10 @@ final class HttpClientDraft {
     private @Nullable Boolean prefersV4;
 
     static void register(Registry<GlobalDraft> registry) {
+        registry.on(
+                "acme.scheduler",
+                (line, global) ->
+                        global.httpClient.schedulesAcme = line.oneOf("mode", List.of("auto", "off")).equals("auto"));
         registry.on(
                 "httpclient.ssl.ca-file",
                 (line, global) -> global.httpClient.caFile = line.text("a file of CAs"));

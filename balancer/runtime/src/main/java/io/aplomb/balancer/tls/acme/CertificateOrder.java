@@ -1,5 +1,8 @@
 package io.aplomb.balancer.tls.acme;
 
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
 import io.aplomb.balancer.model.AcmeCertificate;
@@ -63,6 +66,9 @@ final class CertificateOrder {
     private final SharedOrder shared;
     private final @Nullable X509Certificate replaced;
 
+    /** The reasons, by the names that have failed. */
+    private final Map<String, String> failures = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
     /**
      * Prepares an order.
      *
@@ -81,18 +87,74 @@ final class CertificateOrder {
     }
 
     /**
-     * Places the order and returns the certificate, its chain and a new private key as PEM text.
+     * The outcome of an order that the authority has examined.
      *
-     * @throws AcmeException if the authority rejects the order or is unreachable
+     * @param pem the certificate, its chain and a new private key; null if there is none
+     * @param failure the reasons for which names have failed, or an empty text
      */
-    String place()
+    record Result(@Nullable String pem, String failure) {}
+
+    /**
+     * Places the order. If some names fail, it may place another for the rest.
+     *
+     * @param isUseful tests whether a certificate for only some names is wanted
+     * @throws AcmeException if the authority is unreachable, or fails for all names
+     */
+    Result place(Predicate<List<String>> isUseful)
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
-        return AuthoritySession.with(authority, this::place);
+        return AuthoritySession.with(authority, session -> place(account(session), isUseful));
     }
 
-    private String place(Session session)
+    private Result place(Account account, Predicate<List<String>> isUseful)
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
-        Order order = create(account(session));
+        Order order = createForAccepted(account);
+        prove(order);
+        List<String> proved = remaining();
+        if (failures.isEmpty()) {
+            return new Result(finish(order), "");
+        }
+        String failure = String.join("; ", failures.values());
+        if (!isUseful.test(proved)) {
+            return new Result(null, failure);
+        }
+        Order smaller = create(account, proved);
+        prove(smaller);
+        return remaining().equals(proved)
+                ? new Result(finish(smaller), failure)
+                : new Result(null, String.join("; ", failures.values()));
+    }
+
+    private List<String> remaining() {
+        return wanted.domains().stream().filter(name -> !failures.containsKey(name)).toList();
+    }
+
+    /**
+     * Creates an order for the names that the authority accepts. A refusal need not say which name
+     * is at fault, so each is then tried alone.
+     */
+    private Order createForAccepted(Account account) throws AcmeException {
+        try {
+            return create(account, wanted.domains());
+        } catch (AcmeServerException refused) {
+            if (refused instanceof AcmeRateLimitedException || wanted.domains().size() == 1) {
+                throw refused;
+            }
+            for (String name : wanted.domains()) {
+                try {
+                    account.newOrder().domain(name).create();
+                } catch (AcmeServerException own) {
+                    failures.put(name, name + " is refused: " + own.getMessage());
+                }
+            }
+            if (failures.isEmpty() || remaining().isEmpty()) {
+                throw refused;
+            }
+            return create(account, remaining());
+        }
+    }
+
+    private void prove(Order order)
+            throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
         for (Authorization name : order.getAuthorizations()) {
             if (name.getStatus() != Status.VALID) {
                 switch (authority.challenge()) {
@@ -101,6 +163,10 @@ final class CertificateOrder {
                 }
             }
         }
+    }
+
+    private String finish(Order order)
+            throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
         expect(await(order, Status.READY), Status.READY, order, "the order");
         KeyPair keys = newKeys(authority.keys());
         order.execute(keys);
@@ -113,17 +179,17 @@ final class CertificateOrder {
      * limits (RFC 9773 section 5). The authority refuses that name if the account of another
      * balancer has ordered the certificate, or if an earlier order has named it.
      */
-    private Order create(Account account) throws AcmeException {
+    private Order create(Account account, List<String> names) throws AcmeException {
         if (replaced != null) {
             try {
-                return account.newOrder().domains(wanted.domains()).replaces(replaced).create();
+                return account.newOrder().domains(names).replaces(replaced).create();
             } catch (AcmeRateLimitedException limited) {
                 throw limited;
             } catch (AcmeServerException _) {
                 // A plain order has the same result, or reports the reason.
             }
         }
-        return account.newOrder().domains(wanted.domains()).create();
+        return account.newOrder().domains(names).create();
     }
 
     /**
@@ -259,8 +325,10 @@ final class CertificateOrder {
         }
         if (found != Status.VALID) {
             challenge.fetch();
-            throw new AcmeException(
-                    name.getIdentifier().getDomain()
+            String domain = name.getIdentifier().getDomain();
+            failures.put(
+                    domain,
+                    domain
                             + " is not proved: "
                             + challenge.getError().map(Problem::toString).orElse("" + found));
         }

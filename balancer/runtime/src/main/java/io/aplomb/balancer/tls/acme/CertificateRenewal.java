@@ -1,5 +1,8 @@
 package io.aplomb.balancer.tls.acme;
 
+import io.aplomb.api.platform.ProxyStatus;
+import java.util.ArrayList;
+import io.aplomb.host.security.Pem;
 import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
 import io.aplomb.balancer.tls.LoadedTlsContexts.Validity;
@@ -27,6 +30,9 @@ final class CertificateRenewal {
     /** Maximum duration of a single wait, so that a system suspend or a clock change is noticed. */
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
+    /** The authority's text becomes a part of the status. */
+    private static final int MAX_REASON_CHARS = 1_000;
+
     private final ChallengeResponses responses;
     private final ChallengeResponses responsesForOthers;
     private final SharedOrder shared;
@@ -37,6 +43,14 @@ final class CertificateRenewal {
     private LoadedTlsContexts contexts;
     private RenewalPlan plan;
     private boolean running;
+
+    /** Why the last attempt has not given a certificate for all names, or an empty text. */
+    private String failure = "";
+
+    private Instant ended = Instant.EPOCH;
+
+    /** Whether {@code acme renew} has asked for an order, which then needs no schedule. */
+    private boolean requested;
 
     /** When to ask the authority for its {@link RenewalWindow}. */
     private Instant windowDue = Instant.EPOCH;
@@ -96,6 +110,7 @@ final class CertificateRenewal {
                         && responsesForOthers.moveTo(
                                 wanted.authority().tokens(), newer.challenges());
         if (compatible) {
+            notifyAll(); // The scheduler may have been turned on.
             certificate = wanted;
             contexts = newer;
         }
@@ -120,7 +135,32 @@ final class CertificateRenewal {
     /** Orders a certificate immediately, regardless of the schedule. */
     synchronized void renewNow() {
         plan = plan.dueNow();
+        requested = true;
         notifyAll();
+    }
+
+    /** Ends the pause after a failure. */
+    synchronized void retry() {
+        if (!order().isComplete()) {
+            plan = plan.withoutPause();
+            notifyAll();
+        }
+    }
+
+    synchronized ProxyStatus.CertificateOrder order() {
+        List<String> missing = new ArrayList<>(certificate.domains());
+        missing.removeAll(coverage(issued()).names());
+        return new ProxyStatus.CertificateOrder(
+                certificate.domains(), missing, failure, ended.toEpochMilli(), plan.due().toEpochMilli());
+    }
+
+    private NameCoverage coverage(@Nullable X509Certificate subject) {
+        return subject == null
+                ? NameCoverage.NONE
+                : new NameCoverage(
+                        LoadedTlsContexts.covered(subject, certificate.domains()),
+                        subject.getNotBefore().toInstant(),
+                        subject.getNotAfter().toInstant());
     }
 
     String id() {
@@ -162,15 +202,17 @@ final class CertificateRenewal {
     }
 
     private synchronized void adopt(String pem) throws IOException, GeneralSecurityException {
-        if (contexts.isSupersededBy(certificate, pem)) {
-            install(pem);
+        X509Certificate offered = Pem.certificate(pem);
+        if (!offered.equals(issued())
+                && coverage(issued()).isSupersededBy(coverage(offered), clock.instant())) {
+            install(pem, "");
             shared.supersede();
             LOG.info("{}: the cluster's certificate is in use", certificate.file());
         }
     }
 
     private RenewalPlan firstPlan(LoadedTlsContexts loaded) {
-        return loaded.covers(certificate.file(), certificate.domains())
+        return coverage(loaded.issued(certificate.file())).names().equals(certificate.domains())
                 ? planned(loaded)
                 : RenewalPlan.first();
     }
@@ -206,6 +248,9 @@ final class CertificateRenewal {
 
     /** Waits until an order is due, and returns true, or until the window is, and returns false. */
     private synchronized boolean awaitDue() throws InterruptedException {
+        while (!certificate.scheduled() && !requested) {
+            wait();
+        }
         for (Instant now = clock.instant(); plan.due().isAfter(now); now = clock.instant()) {
             if (!windowDue.isAfter(now)) {
                 windowDue = now.plus(RenewalWindow.USUAL_INTERVAL);
@@ -268,27 +313,48 @@ final class CertificateRenewal {
         String file = certificate.file();
         try {
             LOG.info("{}: asking {} for a certificate", file, certificate.authority().name());
-            String pem = new CertificateOrder(certificate, responses, shared, replaced()).place();
-            install(pem);
-            shared.offer(pem);
-            LOG.info("{}: a new certificate is in use", file);
+            CertificateOrder.Result result =
+                    new CertificateOrder(certificate, responses, shared, replaced())
+                            .place(this::needsOrderFor);
+            String pem = result.pem();
+            if (pem == null) {
+                fail(result.failure(), null);
+            } else {
+                install(pem, result.failure());
+                shared.offer(pem);
+                LOG.info("{}: a new certificate is in use", file);
+            }
         } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException failed) {
             Instant retryAfter =
                     failed instanceof AcmeRateLimitedException limited
                             ? limited.getRetryAfter().orElse(null)
                             : null;
-            finishAttempt(failed(retryAfter));
+            fail(reason(failed), retryAfter);
+        }
+        if (!order().failure().isEmpty()) {
             LOG.warn(
-                    "{}: no new certificate, the next try is at {}: {}",
+                    "{}: no new certificate for all names, the next try is at {}: {}",
                     file,
                     state().due(),
-                    reason(failed));
+                    order().failure());
         }
     }
 
-    private synchronized void install(String pem) throws IOException, GeneralSecurityException {
+    private synchronized boolean needsOrderFor(List<String> proved) {
+        Instant now = clock.instant();
+        boolean due = !planned(contexts).suggesting(plan.suggested()).due().isAfter(now);
+        return coverage(issued()).needsOrderFor(proved, due, now);
+    }
+
+    /** A certificate that lacks a name is used, and the attempts go on. */
+    private synchronized void install(String pem, String reason)
+            throws IOException, GeneralSecurityException {
         contexts.renew(certificate.file(), pem);
-        finishAttempt(planned(contexts).issuedAt(clock.instant()));
+        finishAttempt(
+                order().missing().isEmpty()
+                        ? planned(contexts).issuedAt(clock.instant())
+                        : RenewalPlan.first().failed(clock.instant(), null),
+                reason);
         // An authority that wanted every new certificate replaced would cause a flood of orders.
         windowDue = clock.instant().plus(RenewalWindow.USUAL_INTERVAL);
     }
@@ -301,12 +367,16 @@ final class CertificateRenewal {
                 : text + ": " + cause;
     }
 
-    private synchronized RenewalPlan failed(@Nullable Instant retryAfter) {
-        return plan.failed(clock.instant(), retryAfter);
+    private synchronized void fail(String reason, @Nullable Instant retryAfter) {
+        finishAttempt(plan.failed(clock.instant(), retryAfter), reason);
     }
 
-    private synchronized void finishAttempt(RenewalPlan next) {
+    private synchronized void finishAttempt(RenewalPlan next, String reason) {
         plan = next;
+        String line = reason.replaceAll("\\s+", " ");
+        failure = line.substring(0, Math.min(line.length(), MAX_REASON_CHARS));
+        ended = clock.instant();
+        requested = false;
         running = false;
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls.acme;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
 import java.time.Duration;
@@ -144,6 +145,25 @@ public final class CertificateRenewals implements AutoCloseable {
                         shown.toHoursPart(),
                         shown.toMinutesPart(),
                         shown.toSecondsPart());
+    }
+
+    /** Returns the status of a certificate with that of its order, if it is ordered on schedule. */
+    public CertificateStatus withOrder(CertificateStatus loaded) {
+        for (CertificateRenewal renewal : renewals) {
+            AcmeCertificate wanted = renewal.state().certificate();
+            if (wanted.file().equals(loaded.file()) && wanted.scheduled()) {
+                return new CertificateStatus(
+                        loaded.file(), loaded.fromMs(), loaded.untilMs(), renewal.order());
+            }
+        }
+        return loaded;
+    }
+
+    /** Orders at once the certificates that lack a name, or whose last order has failed. */
+    public void retry() {
+        for (CertificateRenewal renewal : renewals) {
+            renewal.retry();
+        }
     }
 
     /** Runs {@code acme renew FILE} and returns the response. */

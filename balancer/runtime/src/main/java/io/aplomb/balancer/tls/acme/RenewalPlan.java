@@ -1,5 +1,7 @@
 package io.aplomb.balancer.tls.acme;
 
+import java.util.Collections;
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,12 @@ record RenewalPlan(
      */
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
+    /** The pause while a name is missing. Let's Encrypt allows five failures in an hour. */
+    private static final Duration MISSING_PAUSE = Duration.ofMinutes(15);
+
+    /** The attempts after which that pause doubles: at first, those of two days. */
+    private static final int MISSING_ATTEMPTS = 200;
+
     private static final Duration MIN_INTERVAL = Duration.ofHours(1);
 
     private static final int DOUBLINGS = 10;
@@ -60,25 +68,41 @@ record RenewalPlan(
      * Returns the schedule with the authority's suggestion. That can only advance the renewal, so
      * that a wrong answer cannot let the certificate expire. A backoff still applies.
      */
-    RenewalPlan suggesting(Instant time) {
+    RenewalPlan suggesting(@Nullable Instant time) {
         return new RenewalPlan(from, until, failures, notBefore, time);
     }
 
     /**
-     * Returns the schedule after a failed attempt. The backoff doubles from 5 minutes up to one
-     * day.
+     * Returns the schedule after a failed attempt. The backoff doubles from 5 minutes up to {@link
+     * #longestPause}.
      *
      * @param retryAfter the retry time that the authority requested, or null
      */
     RenewalPlan failed(Instant now, @Nullable Instant retryAfter) {
         Duration doubled = FIRST_PAUSE.multipliedBy(1L << Math.min(failures, DOUBLINGS));
-        Instant next = now.plus(doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE);
+        Instant next = now.plus(Collections.min(List.of(doubled, longestPause(), LONGEST_PAUSE)));
         return new RenewalPlan(
                 from,
                 until,
                 failures + 1,
                 retryAfter != null && retryAfter.isAfter(next) ? retryAfter : next,
                 suggested);
+    }
+
+    /**
+     * While a name is missing, somebody is probably about to move it in the DNS. Otherwise, two
+     * attempts fall into the last tenth of the lifetime, in which a failing name is given up.
+     */
+    private Duration longestPause() {
+        if (from == null) {
+            return MISSING_PAUSE.multipliedBy(1L << Math.min(failures / MISSING_ATTEMPTS, DOUBLINGS));
+        }
+        return Collections.max(List.of(FIRST_PAUSE, Duration.between(from, until).dividedBy(20)));
+    }
+
+    /** Returns the schedule without the pause after a failure. */
+    RenewalPlan withoutPause() {
+        return new RenewalPlan(from, until, failures, null, suggested);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.tls.acme;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
@@ -50,7 +51,7 @@ class RenewalPlanTest {
 
     @Test
     void backoff_repeatedFailures_doublesFromFiveMinutesToADay() {
-        RenewalPlan plan = RenewalPlan.first();
+        RenewalPlan plan = RenewalPlan.of(START.minus(Duration.ofDays(61)), START.plus(Duration.ofDays(29)));
         assertThat(plan.due()).isBefore(START);
         Duration[] pauses = new Duration[12];
         for (int failure = 0; failure < pauses.length; failure++) {
@@ -61,6 +62,38 @@ class RenewalPlanTest {
                 .startsWith(Duration.ofMinutes(5), Duration.ofMinutes(10), Duration.ofMinutes(20))
                 .endsWith(Duration.ofDays(1), Duration.ofDays(1))
                 .isSorted();
+    }
+
+    @Test
+    void backoff_whileANameIsMissing_staysAt15MinutesForTwoDays() {
+        RenewalPlan plan = RenewalPlan.first();
+        Instant now = START;
+        while (now.isBefore(START.plus(Duration.ofDays(2)))) {
+            plan = plan.failed(now, null);
+            assertThat(plan.due()).isBetween(now.plusSeconds(300), now.plusSeconds(900));
+            now = plan.due();
+        }
+        assertThat(plan.withoutPause().due()).isBefore(START);
+    }
+
+    @Test
+    void nameThatFails_isLeftOutAtOnceIfItIsNew_andOtherwiseOnlyShortlyBeforeTheEnd() {
+        NameCoverage own = new NameCoverage(List.of("a", "b"), START, START.plus(Duration.ofDays(90)));
+        Instant due = START.plus(Duration.ofDays(60));
+        Instant late = START.plus(Duration.ofDays(82));
+
+        assertThat(NameCoverage.NONE.needsOrderFor(List.of("a"), true, START)).isTrue();
+        assertThat(NameCoverage.NONE.needsOrderFor(List.of(), true, START)).isFalse();
+        assertThat(own.needsOrderFor(List.of("a", "b"), false, START)).isFalse();
+        assertThat(own.needsOrderFor(List.of("a", "b", "c"), false, START)).isTrue();
+        assertThat(own.needsOrderFor(List.of("a", "b"), true, due)).isTrue();
+        assertThat(own.needsOrderFor(List.of("a"), true, due)).isFalse();
+        assertThat(own.needsOrderFor(List.of("a"), true, late)).isTrue();
+
+        NameCoverage smaller = new NameCoverage(List.of("a"), due, due.plus(Duration.ofDays(90)));
+        assertThat(own.isSupersededBy(smaller, due)).isFalse();
+        assertThat(own.isSupersededBy(smaller, late)).isTrue();
+        assertThat(NameCoverage.NONE.isSupersededBy(smaller, due)).isTrue();
     }
 
     @Test
