@@ -192,7 +192,8 @@ public final class FakePlatform implements Platform {
             case Action.Membership change ->
                     new ActionOutcome(
                             true, change.backend() + ": " + change.verb() + change.arguments());
-            case Action.OrderCertificates _ -> new ActionOutcome(false, "no certificate is ordered");
+            case Action.OrderCertificates _ ->
+                    new ActionOutcome(false, "no certificate is ordered");
             case Action.HandOver(String name) -> {
                 master = BALANCERS.get(1 - BALANCERS.indexOf(master));
                 masterSinceMs = wallMs.getAsLong();

@@ -171,7 +171,8 @@ public final class AplombPlatform implements Platform {
                 case Action.OfServer _,
                         Action.Weight _,
                         Action.Membership _,
-                        Action.OrderCertificates _, Action.HandOver _,
+                        Action.OrderCertificates _,
+                        Action.HandOver _,
                         Action.OfMonitor _ ->
                         actOnMachines(action, author);
             };

@@ -1,7 +1,7 @@
 package io.aplomb.doctor.gather;
 
-import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.api.platform.DatabaseStatus;
+import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.model.Bind;
 import io.aplomb.balancer.model.EndpointSpec;
 import io.aplomb.balancer.model.Proxy;

@@ -12,7 +12,11 @@ import java.util.List;
  * @param position the line that requests it
  */
 public record AcmeCertificate(
-        String file, AcmeAuthority authority, List<String> domains, boolean scheduled, SourcePosition position) {
+        String file,
+        AcmeAuthority authority,
+        List<String> domains,
+        boolean scheduled,
+        SourcePosition position) {
 
     public AcmeCertificate {
         domains = List.copyOf(domains);

@@ -20,7 +20,6 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.AtomicFile.Mode;
 import io.aplomb.host.file.AtomicFile.Option;
-import io.aplomb.host.security.Pem;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;

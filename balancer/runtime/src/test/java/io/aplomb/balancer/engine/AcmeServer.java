@@ -1,9 +1,7 @@
 package io.aplomb.balancer.engine;
 
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
@@ -11,6 +9,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,11 +116,17 @@ final class AcmeServer implements AutoCloseable {
 
     /** Makes a name lead to another loopback address, or to this machine's again. */
     void setMoved(String name, boolean moved) throws Exception {
-        URI operation = URI.create("http://127.0.0.1:%d/%s-a".formatted(namesPort, moved ? "add" : "clear"));
+        URI operation =
+                URI.create(
+                        "http://127.0.0.1:%d/%s-a".formatted(namesPort, moved ? "add" : "clear"));
         String body = "{\"host\": \"%s.\", \"addresses\": [\"127.0.0.2\"]}".formatted(name);
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(operation).POST(HttpRequest.BodyPublishers.ofString(body)).build();
-            assertThat(client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+            HttpRequest request =
+                    HttpRequest.newBuilder(operation)
+                            .POST(HttpRequest.BodyPublishers.ofString(body))
+                            .build();
+            assertThat(client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+                    .isEqualTo(200);
         }
     }
 

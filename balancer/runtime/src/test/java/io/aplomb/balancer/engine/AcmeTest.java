@@ -1,9 +1,8 @@
 package io.aplomb.balancer.engine;
 
-import java.util.Objects;
-import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SmallNameServer;
@@ -16,6 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -101,10 +101,16 @@ class AcmeTest {
             authority.setMoved("www.example.test", true);
             authority.setMoved("example.test", true);
             String config = config(authority.directory());
-            try (var running = ServerUnderTest.start(config.replace(",example.test", ",example.test,not_valid.test"))) {
+            try (var running =
+                    ServerUnderTest.start(
+                            config.replace(",example.test", ",example.test,not_valid.test"))) {
                 CertificateOrder none = awaitAttempt(running, 0);
                 assertThat(none.placeholder()).isTrue();
-                assertThat(none.failure()).contains("www.example.test is not proved", "refused", "not_valid.test is refused");
+                assertThat(none.failure())
+                        .contains(
+                                "www.example.test is not proved",
+                                "refused",
+                                "not_valid.test is refused");
 
                 authority.setMoved("www.example.test", false);
                 running.server().renewals().retry();
@@ -129,7 +135,12 @@ class AcmeTest {
     @Test
     void scheduler_turnedOff_ordersOnlyOnRequest() throws Exception {
         try (AcmeServer authority = new AcmeServer(folder, httpPort, tlsPort);
-                var running = ServerUnderTest.start(config(authority.directory()).replace("httpclient.", "acme.scheduler off\n    httpclient."))) {
+                var running =
+                        ServerUnderTest.start(
+                                config(authority.directory())
+                                        .replace(
+                                                "httpclient.",
+                                                "acme.scheduler off\n    httpclient."))) {
             assertThat(running.server().certificates().getFirst().order()).isNull();
             assertThat(running.server().command("acme status")).contains("Scheduled\t-");
 
@@ -140,8 +151,10 @@ class AcmeTest {
         }
     }
 
-    private static CertificateOrder awaitAttempt(ServerUnderTest running, long knownMs) throws Exception {
-        Supplier<CertificateOrder> order = () -> Objects.requireNonNull(running.server().certificates().getFirst().order());
+    private static CertificateOrder awaitAttempt(ServerUnderTest running, long knownMs)
+            throws Exception {
+        Supplier<CertificateOrder> order =
+                () -> Objects.requireNonNull(running.server().certificates().getFirst().order());
         Polling.await("an attempt", () -> order.get().endedMs() != knownMs, () -> "" + order.get());
         return order.get();
     }

@@ -30,7 +30,8 @@ class PlatformJsonTest {
                                 Action.MembershipVerb.DELETE_SERVER,
                                 List.of("s1")),
                         new Action.Weight(Optional.of("lb1"), "app", "s1", 7),
-                        new Action.HandOver("VI_1"), new Action.OrderCertificates("n1"),
+                        new Action.HandOver("VI_1"),
+                        new Action.OrderCertificates("n1"),
                         new Action.OfMonitor("web", "http", Action.MonitorVerb.TEST));
 
         for (Action action : actions) {

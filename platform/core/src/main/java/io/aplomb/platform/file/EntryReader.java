@@ -232,6 +232,10 @@ record EntryReader(YamlReader yaml, Value value) {
 
     private static Entry.Acme acme(String contact, List<String> domains, Value tls) {
         return new Entry.Acme(
-                contact, domains, tls.text("directory").orElse(LETS_ENCRYPT), tls.text("ca-file"), true);
+                contact,
+                domains,
+                tls.text("directory").orElse(LETS_ENCRYPT),
+                tls.text("ca-file"),
+                true);
     }
 }

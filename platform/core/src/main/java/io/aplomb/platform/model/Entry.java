@@ -89,7 +89,11 @@ public record Entry(
      * @param ordered false if the balancers only have a placeholder
      */
     public record Acme(
-            String contact, List<String> domains, String directory, Optional<String> caFile, boolean ordered)
+            String contact,
+            List<String> domains,
+            String directory,
+            Optional<String> caFile,
+            boolean ordered)
             implements Tls {
         /** A public authority cannot reach a lab, whose balancers therefore keep a placeholder. */
         private Acme inLab() {

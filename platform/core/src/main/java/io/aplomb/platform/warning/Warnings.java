@@ -77,17 +77,18 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
                         .filter(problem -> problem.impact() != PlatformProblem.Impact.OUTAGE)
                         .map(PlatformProblem::withCommand)
                         .findFirst();
-        return with(MISSING_NAME, "", missing).with(
-                CERTIFICATE,
-                "",
-                verdict.allProblems().stream()
-                        .filter(
-                                problem ->
-                                        problem.kind() == ProblemKind.CERTIFICATE_EXPIRES
-                                                || problem.kind()
-                                                        == ProblemKind.CERTIFICATE_EXPIRED)
-                        .map(PlatformProblem::withCommand)
-                        .findFirst());
+        return with(MISSING_NAME, "", missing)
+                .with(
+                        CERTIFICATE,
+                        "",
+                        verdict.allProblems().stream()
+                                .filter(
+                                        problem ->
+                                                problem.kind() == ProblemKind.CERTIFICATE_EXPIRES
+                                                        || problem.kind()
+                                                                == ProblemKind.CERTIFICATE_EXPIRED)
+                                .map(PlatformProblem::withCommand)
+                                .findFirst());
     }
 
     /** Returns the state after a measurement of a file system has failed. */

@@ -1,11 +1,11 @@
 package io.aplomb.platform.alarm;
 
-import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.DatabaseStatus.DatabasePhase;
 import io.aplomb.api.platform.DatabaseStatus.MemberState;
 import io.aplomb.api.platform.ProxyStatus;
+import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import io.aplomb.api.platform.ProxyStatus.CertificateStatus;
 import io.aplomb.api.verdict.PlatformProblem;
 import io.aplomb.api.verdict.PlatformVerdict;
@@ -118,18 +118,27 @@ class PlatformVerdictTest {
 
     @Test
     void orderOfACertificate_isAProblemUntilItHasSucceededForAllNames() {
-        assertThat(withOrder(List.of("x", "y"), "")).isEqualTo("serving redundant; certificate-pending");
-        assertThat(withOrder(List.of("x", "y"), "no answer")).startsWith("down").endsWith("; certificate-missing");
-        assertThat(withOrder(List.of("y"), "no answer")).isEqualTo("serving redundant; certificate-missing");
-        assertThat(withOrder(List.of(), "no answer")).isEqualTo("serving redundant; certificate-not-renewed");
+        assertThat(withOrder(List.of("x", "y"), ""))
+                .isEqualTo("serving redundant; certificate-pending");
+        assertThat(withOrder(List.of("x", "y"), "no answer"))
+                .startsWith("down")
+                .endsWith("; certificate-missing");
+        assertThat(withOrder(List.of("y"), "no answer"))
+                .isEqualTo("serving redundant; certificate-missing");
+        assertThat(withOrder(List.of(), "no answer"))
+                .isEqualTo("serving redundant; certificate-not-renewed");
         assertThat(withOrder(List.of(), "")).isEqualTo("serving redundant");
     }
 
     /** Only the balancer that has made the attempt knows why it has failed. */
     private String withOrder(List<String> missing, String failure) {
         for (String machine : List.of("a", "b")) {
-            var order = new CertificateOrder(List.of("x", "y"), missing, machine.equals("b") ? failure : "", 1, 2);
-            platform.certificates.put(machine, List.of(new CertificateStatus("site.pem", 0, 90 * 86_400_000L, order)));
+            var order =
+                    new CertificateOrder(
+                            List.of("x", "y"), missing, machine.equals("b") ? failure : "", 1, 2);
+            platform.certificates.put(
+                    machine,
+                    List.of(new CertificateStatus("site.pem", 0, 90 * 86_400_000L, order)));
         }
         return verdict();
     }

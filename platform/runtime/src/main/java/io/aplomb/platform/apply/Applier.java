@@ -1,6 +1,5 @@
 package io.aplomb.platform.apply;
 
-import java.net.URI;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.base.Suggestions;
 import io.aplomb.cluster.model.Element;
@@ -21,6 +20,7 @@ import io.aplomb.platform.plan.Rollback;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -433,7 +433,8 @@ public final class Applier {
             if (problems.isEmpty() && Health.isActive(cluster.snapshot())) {
                 for (Application each : desired.platform().applications()) {
                     URI url = desired.publicUrl(each);
-                    if (certificate.missing().stream().noneMatch(host -> host.equalsIgnoreCase(url.getHost()))) {
+                    if (certificate.missing().stream()
+                            .noneMatch(host -> host.equalsIgnoreCase(url.getHost()))) {
                         out.accept("%s is at %s".formatted(each.name(), url));
                     }
                 }

@@ -35,7 +35,9 @@ record EntryCertificate(Cluster cluster, Platform platform) {
         static final Result COMPLETE = new Result(List.of(), Optional.empty());
     }
 
-    /** Orders at once if a name is missing or the last order has failed, and waits for the result. */
+    /**
+     * Orders at once if a name is missing or the last order has failed, and waits for the result.
+     */
     Result obtain(Consumer<String> out) throws IOException, InterruptedException {
         if (!(platform.entry().tls().orElse(null) instanceof Entry.Acme acme)
                 || !acme.ordered()
@@ -43,23 +45,24 @@ record EntryCertificate(Cluster cluster, Platform platform) {
             return Result.COMPLETE;
         }
         Optional<String> _ = cluster.poll(REFRESH_LIMIT, () -> outdated(acme));
-        Map<String, CertificateOrder> before = orders();
-        Optional<String> machine =
-                before.keySet().stream().filter(each -> !before.get(each).isComplete()).findFirst();
-        if (machine.isEmpty()) {
-            return Result.COMPLETE;
+        for (Map.Entry<String, CertificateOrder> each : orders().entrySet()) {
+            if (!each.getValue().isComplete()) {
+                out.accept("Ordering the certificate for " + String.join(", ", acme.domains()));
+                cluster.act(new Action.OrderCertificates(each.getKey()));
+                long endedMs = each.getValue().endedMs();
+                Optional<String> _ =
+                        cluster.poll(ORDER_LIMIT, () -> unfinished(each.getKey(), endedMs));
+                break;
+            }
         }
-        out.accept("Ordering the certificate for " + String.join(", ", acme.domains()));
-        cluster.act(new Action.OrderCertificates(machine.get()));
-        long endedMs = before.get(machine.get()).endedMs();
-        Optional<String> _ = cluster.poll(ORDER_LIMIT, () -> unfinished(machine.get(), endedMs));
         return result();
     }
 
     private Optional<String> outdated(Entry.Acme acme) throws IOException {
         Map<String, CertificateOrder> orders = orders();
         return orders.isEmpty()
-                        || orders.values().stream().anyMatch(each -> !each.names().equals(acme.domains()))
+                        || orders.values().stream()
+                                .anyMatch(each -> !each.names().equals(acme.domains()))
                 ? Optional.of("the load balancers have not reported their certificate")
                 : Optional.empty();
     }

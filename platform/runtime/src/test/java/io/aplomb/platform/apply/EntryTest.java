@@ -1,14 +1,14 @@
 package io.aplomb.platform.apply;
 
-import java.util.List;
-import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import io.aplomb.platform.compile.Desired;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,7 +56,8 @@ class EntryTest {
         String file = file("tls: {acme: a@example.org, domains: [www.example.org, example.org]}");
         FakePlatform platform = new FakePlatform(directory);
         platform.cluster.order = new CertificateOrder(names, names, "", 0, 0);
-        platform.cluster.nextOrder = new CertificateOrder(names, names.subList(0, 1), "no answer", 1, 0);
+        platform.cluster.nextOrder =
+                new CertificateOrder(names, names.subList(0, 1), "no answer", 1, 0);
 
         assertThatThrownBy(() -> platform.apply(file))
                 .hasMessageContaining("no certificate for www.example.org: no answer")

@@ -1,6 +1,5 @@
 package io.aplomb.platform.apply;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.Action;
@@ -67,6 +66,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster in memory, on a virtual clock. Its configuration is changed by the real pcs code. An
@@ -147,7 +147,6 @@ final class FakeCluster implements Cluster {
     ProxyStatus.@Nullable CertificateOrder order;
 
     ProxyStatus.@Nullable CertificateOrder nextOrder;
-
 
     final Set<String> killed = new HashSet<>();
 
@@ -515,7 +514,11 @@ final class FakeCluster implements Cluster {
                         List.of(),
                         List.of(backend),
                         List.of(),
-                        order == null ? List.of() : List.of(new ProxyStatus.CertificateStatus("site.pem", 0, Long.MAX_VALUE / 2, order)),
+                        order == null
+                                ? List.of()
+                                : List.of(
+                                        new ProxyStatus.CertificateStatus(
+                                                "site.pem", 0, Long.MAX_VALUE / 2, order)),
                         bugs.get(machine));
         return new MachineStatus(
                 machine,

@@ -150,20 +150,21 @@ class PhpSessionsTest {
             Map<String, String> parameters = instance.definition().parameters();
             parameters.computeIfPresent(
                     "environment",
-                    (_, all) -> all.replace(text, replacement).replaceAll("\\b" + first + "\\b", port));
+                    (_, all) ->
+                            all.replace(text, replacement).replaceAll("\\b" + first + "\\b", port));
             ports.add(port);
             instances.put(port, application.start("php-" + port, parameters));
         }
         Path entry = application.writeEntry(entryPort);
-        Files.writeString(entry, Files.readString(entry).replace("127.0.0.2:" + first, "127.0.0.2:" + second));
+        Files.writeString(
+                entry,
+                Files.readString(entry).replace("127.0.0.2:" + first, "127.0.0.2:" + second));
         application.start(
                 "entry",
                 Map.of(
                         "command",
                         "export JAVA_HOME=%s; exec %s/aplomb proxy -db -f %s"
-                                .formatted(
-                                        System.getProperty("java.home"),
-                                        directory, entry)));
+                                .formatted(System.getProperty("java.home"), directory, entry)));
         Polling.await(
                 "both instances",
                 () -> {

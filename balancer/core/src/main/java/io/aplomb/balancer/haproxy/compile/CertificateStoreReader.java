@@ -118,7 +118,8 @@ final class CertificateStoreReader {
                     "the challenge http-01 validates individual names, not wildcards",
                     "write: domains www.example.org,example.org");
         }
-        return new AcmeCertificate(path, known, names, load.global().httpClient.schedulesAcme, line.position());
+        return new AcmeCertificate(
+                path, known, names, load.global().httpClient.schedulesAcme, line.position());
     }
 
     /** Mutable state of a section. */

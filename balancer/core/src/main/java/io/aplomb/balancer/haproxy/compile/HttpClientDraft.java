@@ -22,7 +22,8 @@ final class HttpClientDraft {
         registry.on(
                 "acme.scheduler",
                 (line, global) ->
-                        global.httpClient.schedulesAcme = line.oneOf("mode", List.of("auto", "off")).equals("auto"));
+                        global.httpClient.schedulesAcme =
+                                line.oneOf("mode", List.of("auto", "off")).equals("auto"));
         registry.on(
                 "httpclient.ssl.ca-file",
                 (line, global) -> global.httpClient.caFile = line.text("a file of CAs"));

@@ -1,8 +1,5 @@
 package io.aplomb.balancer.tls.acme;
 
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 import io.aplomb.balancer.model.AcmeAuthority;
 import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
 import io.aplomb.balancer.model.AcmeCertificate;
@@ -23,6 +20,9 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.shredzone.acme4j.Account;
 import org.shredzone.acme4j.AccountBuilder;

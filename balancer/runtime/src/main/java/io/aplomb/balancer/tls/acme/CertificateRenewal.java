@@ -1,18 +1,18 @@
 package io.aplomb.balancer.tls.acme;
 
 import io.aplomb.api.platform.ProxyStatus;
-import java.util.ArrayList;
-import io.aplomb.host.security.Pem;
 import io.aplomb.balancer.model.AcmeCertificate;
 import io.aplomb.balancer.tls.LoadedTlsContexts;
 import io.aplomb.balancer.tls.LoadedTlsContexts.Validity;
 import io.aplomb.balancer.tls.acme.AcmeReport.Challenge;
+import io.aplomb.host.security.Pem;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -151,7 +151,11 @@ final class CertificateRenewal {
         List<String> missing = new ArrayList<>(certificate.domains());
         missing.removeAll(coverage(issued()).names());
         return new ProxyStatus.CertificateOrder(
-                certificate.domains(), missing, failure, ended.toEpochMilli(), plan.due().toEpochMilli());
+                certificate.domains(),
+                missing,
+                failure,
+                ended.toEpochMilli(),
+                plan.due().toEpochMilli());
     }
 
     private NameCoverage coverage(@Nullable X509Certificate subject) {

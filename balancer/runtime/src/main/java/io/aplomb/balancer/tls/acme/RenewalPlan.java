@@ -1,9 +1,9 @@
 package io.aplomb.balancer.tls.acme;
 
-import java.util.Collections;
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +95,8 @@ record RenewalPlan(
      */
     private Duration longestPause() {
         if (from == null) {
-            return MISSING_PAUSE.multipliedBy(1L << Math.min(failures / MISSING_ATTEMPTS, DOUBLINGS));
+            return MISSING_PAUSE.multipliedBy(
+                    1L << Math.min(failures / MISSING_ATTEMPTS, DOUBLINGS));
         }
         return Collections.max(List.of(FIRST_PAUSE, Duration.between(from, until).dividedBy(20)));
     }

@@ -1,11 +1,11 @@
 package io.aplomb.balancer.tls.acme;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +51,8 @@ class RenewalPlanTest {
 
     @Test
     void backoff_repeatedFailures_doublesFromFiveMinutesToADay() {
-        RenewalPlan plan = RenewalPlan.of(START.minus(Duration.ofDays(61)), START.plus(Duration.ofDays(29)));
+        RenewalPlan plan =
+                RenewalPlan.of(START.minus(Duration.ofDays(61)), START.plus(Duration.ofDays(29)));
         assertThat(plan.due()).isBefore(START);
         Duration[] pauses = new Duration[12];
         for (int failure = 0; failure < pauses.length; failure++) {
@@ -78,7 +79,8 @@ class RenewalPlanTest {
 
     @Test
     void nameThatFails_isLeftOutAtOnceIfItIsNew_andOtherwiseOnlyShortlyBeforeTheEnd() {
-        NameCoverage own = new NameCoverage(List.of("a", "b"), START, START.plus(Duration.ofDays(90)));
+        NameCoverage own =
+                new NameCoverage(List.of("a", "b"), START, START.plus(Duration.ofDays(90)));
         Instant due = START.plus(Duration.ofDays(60));
         Instant late = START.plus(Duration.ofDays(82));
 
