@@ -1,7 +1,7 @@
 package io.aplomb.doctor.check;
 
-import java.nio.file.Path;
 import io.aplomb.base.ShellTokenizer;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,9 @@ public record RefusedWrites(Map<String, String> parameters) {
             for (Pattern form : MESSAGES) {
                 Matcher message = form.matcher(line);
                 if (message.find()) {
-                    place(Path.of(message.group(1)).normalize().toString()).filter(this::isReadOnly).ifPresent(paths::add);
+                    place(Path.of(message.group(1)).normalize().toString())
+                            .filter(this::isReadOnly)
+                            .ifPresent(paths::add);
                 }
             }
         }
