@@ -155,6 +155,7 @@ final class Rewriter {
         String stem = Visit.lastName(visit.file()).replaceFirst("[.][^.]*\\z", "");
         boolean variant =
                 Visit.lastName(path).startsWith(stem + ".")
+                        && !Visit.lastName(path).equals(Visit.lastName(visit.file()))
                         && (tree.kind(visit.root() + path).isFile() || tree.kind(file()).isFile());
         return variant || !tree.kind(visit.file()).isFile()
                 ? new Decision.Proceed()

@@ -22,7 +22,7 @@ record PhpSessions(Platform platform, Application application) {
      */
     static final String PREPARATION =
             """
-            case $PHP_SESSIONS in /*) mkdir -p -m 700 "$PHP_SESSIONS" || exit;; \
+            case $PHP_SESSIONS in /*) mkdir -p -m 700 "$PHP_SESSIONS" && ls "$PHP_SESSIONS"/. -d >/dev/null || exit;; \
             .*) PHP_SESSIONS=$HOME/$PHP_SESSIONS; mkdir -p -m 700 "$PHP_SESSIONS" 2>/dev/null || PHP_SESSIONS=$d;; esac; \
             """;
 

@@ -21,9 +21,13 @@ import java.util.stream.Stream;
  * @param repository the {@code .git} of that tree
  */
 public record WorkingTree(Path directory, Path repository) {
-    /** Prints a plus sign and the ignored paths, or nothing if Git knows no file there. */
+    /**
+     * Prints a plus sign and the ignored paths, or nothing if Git is missing or knows no file there.
+     * The second argument is the home directory with the user's own settings, or empty. The third is the repository, which Git must be able to open.
+     */
     private static final String IGNORED =
-            "cd \"$1\" && [ -n \"$(git ls-files . | head -n 1)\" ] || exit 0; printf +;"
+            "command -v git >/dev/null && cd \"$1\" || exit 0; [ -z \"$2\" ] || export HOME=\"$2\";"
+                    + " [ ! -d \"$3/objects\" ] || git rev-parse || exit; [ -n \"$(git ls-files . | head -n 1)\" ] || exit 0; printf +;"
                     + " git ls-files -z --others --ignored --exclude-standard --directory";
 
     /** Git may have to read every directory from the disk. */
@@ -51,11 +55,13 @@ public record WorkingTree(Path directory, Path repository) {
      * is missing or tracks no file there, as in the output of a build.
      */
     Optional<Set<Path>> ignored() throws IOException {
+        List<String> prefix = asOwner();
+        String home = prefix.isEmpty() ? System.getenv().getOrDefault("HOME", "") : "";
         Optional<String> list;
         try {
             list =
                     ThisComputer.output(
-                            LIST_LIMIT, MAX_LIST_BYTES, asOwner(), IGNORED, directory.toString());
+                            LIST_LIMIT, MAX_LIST_BYTES, prefix, IGNORED, directory.toString(), home, repository.toString());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();

@@ -97,6 +97,9 @@ class IgnoredFilesTest {
         assertThat(released())
                 .contains("schema.sql", "new.php", "lib/tracked")
                 .doesNotContain("dump.sql", "sub/cache/a", "lib/untracked");
+
+        write("../.git/config", "[unfinished");
+        assertThatThrownBy(this::released).hasMessageContaining("Git cannot list the ignored files");
     }
 
     private void git(String... arguments) throws Exception {

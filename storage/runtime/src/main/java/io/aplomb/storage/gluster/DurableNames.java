@@ -37,7 +37,7 @@ public final class DurableNames {
         return Collections.disjoint(
                         List.of(options.split("[,\\s]")), List.of("dirsync", "sync", "wsync"))
                 ? Optional.of(
-                        "%s is on XFS without the option dirsync, so a power failure can undo a rename; add that option to /etc/fstab, and mount the disk again or reboot"
+                        "%s is on XFS without the option dirsync, so a power failure can undo a rename; add that option to /etc/fstab, or for the root disk rootflags=dirsync to the kernel's command line, and mount the disk again or reboot"
                                 .formatted(directory))
                 : Optional.empty();
     }
