@@ -14,12 +14,13 @@ import java.nio.channels.UnresolvedAddressException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
-import org.jspecify.annotations.Nullable;
 
 /** Posts notifications to a URL in the {@link WebhookFormat} of its receiver. Thread-safe. */
 final class WebhookSender implements AutoCloseable {
@@ -27,37 +28,55 @@ final class WebhookSender implements AutoCloseable {
     private static final int REQUEST_TIMEOUT = 408;
     private static final int TOO_MANY = 429;
 
-    /** Null until the first delivery, because it has a thread and takes time to create. */
-    private @Nullable HttpClient client;
+    private final Authorities authorities;
+
+    /** The clients of the deliveries in progress. */
+    private final Set<HttpClient> clients = new HashSet<>();
 
     private boolean closed;
 
-    private static HttpClient.Builder builder() {
-        return HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER);
+    /** The source of the authorities for a destination that names none. */
+    interface Authorities {
+        SSLContext load() throws UndeliveredException;
     }
 
+    WebhookSender() {
+        this(TrustFile::ofMachine);
+    }
+
+    WebhookSender(Authorities authorities) {
+        this.authorities = authorities;
+    }
+
+    /** Each delivery has its own client, so that it trusts the authorities of that moment. */
     void send(Destination destination, Notification notification)
             throws UndeliveredException, InterruptedException {
-        Optional<SSLContext> trust = TrustFile.of(destination);
-        if (trust.isEmpty()) {
-            send(destination, notification, client());
-            return;
-        }
-        try (HttpClient own = builder().sslContext(trust.get()).build()) {
-            send(destination, notification, own);
+        Optional<SSLContext> own = TrustFile.of(destination);
+        HttpClient client = open(own.isPresent() ? own.get() : authorities.load());
+        try {
+            send(destination, notification, client);
+        } finally {
+            release(client);
         }
     }
 
-    private synchronized HttpClient client() throws UndeliveredException {
+    private synchronized HttpClient open(SSLContext trust) throws UndeliveredException {
         if (closed) {
             throw new UndeliveredException("the process is shutting down", false);
         }
-        if (client == null) {
-            client = builder().sslContext(TrustFile.ofMachine()).build();
-        }
+        HttpClient client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .followRedirects(HttpClient.Redirect.NEVER)
+                        .sslContext(trust)
+                        .build();
+        clients.add(client);
         return client;
+    }
+
+    private synchronized void release(HttpClient client) {
+        clients.remove(client);
+        client.shutdownNow();
     }
 
     private static void send(Destination destination, Notification notification, HttpClient client)
@@ -139,8 +158,6 @@ final class WebhookSender implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        if (client != null) {
-            client.shutdownNow();
-        }
+        clients.forEach(HttpClient::shutdownNow);
     }
 }

@@ -9,6 +9,9 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,17 +52,6 @@ class CertificateNameTest {
     @ParameterizedTest
     @CsvSource({"dns:localhost, true", "dns:other.test, false"})
     void webhook_needsAMatchingDnsName(String alternativeName, boolean accepted) throws Exception {
-        Notification.Entry entry = new Notification.Entry(1, 0, Map.of());
-        Notification notification =
-                new Notification(
-                        new Notification.Origin("c", "id", "n1", ZoneOffset.UTC),
-                        Notification.Status.values()[0],
-                        1,
-                        "",
-                        "subject",
-                        "text",
-                        List.of(entry),
-                        entry);
         try (NamedTlsServer server =
                         new NamedTlsServer(files, alternativeName, NamedTlsServer.HTTP_OK);
                 WebhookSender sender = new WebhookSender()) {
@@ -69,8 +61,42 @@ class CertificateNameTest {
                             "https://localhost:" + server.port(),
                             Map.of("ca-file", server.certificate().toString()),
                             TIMEOUT_MS);
-            Throwable _ = catchThrowable(() -> sender.send(destination, notification));
+            Throwable _ = catchThrowable(() -> sender.send(destination, notification()));
             assertThat(server.wasReached()).isEqualTo(accepted);
         }
+    }
+
+    @Test
+    void webhook_trustsAnAuthority_thatIsInstalledAfterTheFirstDelivery() throws Exception {
+        AtomicReference<SSLContext> installed = new AtomicReference<>(TrustFile.ofMachine());
+        try (NamedTlsServer server =
+                        new NamedTlsServer(files, "dns:localhost", NamedTlsServer.HTTP_OK);
+                WebhookSender sender = new WebhookSender(installed::get)) {
+            String url = "https://localhost:" + server.port();
+            Destination destination = new Destination("webhook", url, Map.of(), TIMEOUT_MS);
+            assertThat(catchThrowable(() -> sender.send(destination, notification())))
+                    .isInstanceOf(UndeliveredException.class);
+            assertThat(server.wasReached()).isFalse();
+
+            Map<String, String> authority = Map.of("ca-file", server.certificate().toString());
+            installed.set(
+                    TrustFile.of(new Destination("webhook", url, authority, TIMEOUT_MS))
+                            .orElseThrow());
+            Throwable _ = catchThrowable(() -> sender.send(destination, notification()));
+            assertThat(server.wasReached()).isTrue();
+        }
+    }
+
+    private static Notification notification() {
+        Notification.Entry entry = new Notification.Entry(1, 0, Map.of());
+        return new Notification(
+                new Notification.Origin("c", "id", "n1", ZoneOffset.UTC),
+                Notification.Status.values()[0],
+                1,
+                "",
+                "subject",
+                "text",
+                List.of(entry),
+                entry);
     }
 }
