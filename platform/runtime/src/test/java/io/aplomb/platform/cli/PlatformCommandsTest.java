@@ -118,6 +118,7 @@ class PlatformCommandsTest {
 
         assertThat(run(answers, "init")).as(printed()).isZero();
 
+        assertThat(printed()).contains("apply needs the part after https://ntfy.sh/\n");
         assertThat(file())
                 .hasContent(
                         """
@@ -135,7 +136,7 @@ class PlatformCommandsTest {
                             port: 8080
                             health: /health
                         database: {engine: postgresql, on: [a, b], tune: true}
-                        alerts: {webhook: 'https://ntfy.sh/shop'}
+                        alerts: {webhook: 'https://ntfy.sh/{secret:webhook}'}
                         backups: {to: /mnt/backups}
                         """);
         assertThat(run("", "plan", "--offline")).isZero();
@@ -143,6 +144,7 @@ class PlatformCommandsTest {
                 .contains(
                         "moves by ARP",
                         "start web-b-8080",
+                        "ask for the secret webhook",
                         "a has not been checked; it needs the program useradd, the program server, the package postgresql");
     }
 
