@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ServiceOverview.ServedInstance;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.pcs.ShellQuoting;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,6 +94,23 @@ public record Instance(
     public String release() {
         Map<String, String> parameters = definition.parameters();
         return parameters.getOrDefault("directory", parameters.getOrDefault("war", ""));
+    }
+
+    /** Returns whether another instance runs the same files in the same way, on any machine. */
+    public boolean hasReleaseOf(Instance other) {
+        return application.equals(other.application)
+                && isFileServer() == other.isFileServer()
+                && (isFileServer()
+                        ? release().equals(other.release())
+                        : portableParameters().equals(other.portableParameters()));
+    }
+
+    /** Leaves out what depends on the machine, and on the other applications. */
+    private Map<String, String> portableParameters() {
+        Map<String, String> parameters = new HashMap<>(definition.parameters());
+        parameters.remove("denied_ports");
+        parameters.replaceAll((_, value) -> value.replace(health.getHost(), ""));
+        return parameters;
     }
 
     /** Returns the directory into which Tomcat unpacks an archive that it is given. */

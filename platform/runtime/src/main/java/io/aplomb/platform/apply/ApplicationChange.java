@@ -145,6 +145,7 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         List<Step> steps = steps(plan);
         new ReleaseNotice(cluster, author, Map.of(name, commit))
                 .around(
+                        observed.cib(),
                         steps,
                         () -> {
                             changes.run(observed, List.of(), steps, false);
@@ -202,6 +203,7 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         List<Step> steps = steps(plan);
         new ReleaseNotice(cluster, cluster.author(), Map.of(name, origin.commit()))
                 .around(
+                        observed.cib(),
                         Health.isActive(observed.snapshot()) ? steps : List.of(),
                         () -> {
                             for (Step step : steps) {

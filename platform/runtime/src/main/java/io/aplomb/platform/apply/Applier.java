@@ -168,6 +168,7 @@ public final class Applier {
             new OtherSite(cluster, out).requireApplied(revision);
         }
         Observed observed = observe();
+        Element formerCib = observed.cib();
         Plan plan = plan(observed);
         if (formed && !standby) {
             plan = cluster.local().read(RunValue.REVISIONS).guard(plan, revision);
@@ -202,7 +203,7 @@ public final class Applier {
                         .isPresent()) {
             new NetworkChange(cluster).verify(wanted, !membership.isEmpty());
         }
-        change(observed, plan, revision, standby);
+        change(formerCib, observed, plan, revision, standby);
         if (desired.platform().link().isPresent() && !plan.isPartial()) {
             List<String> names =
                     Stream.concat(
@@ -224,10 +225,12 @@ public final class Applier {
     }
 
     /** Runs the changes. Only the active site reports a release. */
-    private void change(Observed observed, Plan plan, Revision revision, boolean standby)
+    private void change(
+            Element formerCib, Observed observed, Plan plan, Revision revision, boolean standby)
             throws IOException, InterruptedException {
         new ReleaseNotice(cluster, revision.author(), commits)
                 .around(
+                        formerCib,
                         standby ? List.of() : plan.changes(),
                         () -> {
                             changes.run(observed, membership, plan.changes(), rebuild.isPresent());

@@ -1,5 +1,7 @@
 package io.aplomb.platform.apply;
 
+import io.aplomb.cluster.model.Element;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Step;
@@ -22,9 +24,13 @@ record ReleaseNotice(Cluster cluster, String author, Map<String, String> commits
         void run() throws IOException, InterruptedException;
     }
 
-    /** Does some work, and reports its result if its steps release an application. */
-    void around(List<Step> steps, Work work) throws IOException, InterruptedException {
-        Set<String> names = applications(steps);
+    /**
+     * Does some work, and reports its result if its steps release an application.
+     *
+     * @param cib the configuration before the steps
+     */
+    void around(Element cib, List<Step> steps, Work work) throws IOException, InterruptedException {
+        Set<String> names = applications(Instance.all(cib), steps);
         try {
             work.run();
         } catch (IOException failed) {
@@ -38,12 +44,17 @@ record ReleaseNotice(Cluster cluster, String author, Map<String, String> commits
         }
     }
 
-    private static Set<String> applications(List<Step> steps) {
+    private static Set<String> applications(List<Instance> installed, List<Step> steps) {
         Set<String> names = new TreeSet<>();
         for (Step step : steps) {
             switch (step) {
-                case Step.Start it -> names.add(it.instance().application());
-                case Step.Replace it -> names.add(it.instance().application());
+                case Step.Start it when installed.stream().noneMatch(it.instance()::hasReleaseOf) ->
+                        names.add(it.instance().application());
+                // An instance replaces itself to finish an interrupted release.
+                case Step.Replace it
+                        when it.instance().equals(it.previous())
+                                || !it.instance().hasReleaseOf(it.previous()) ->
+                        names.add(it.instance().application());
                 case Step.Perform(PlatformOperation.RunRelease it) ->
                         names.add(it.task().application());
                 default -> {}

@@ -65,4 +65,28 @@ class AlertsTest {
                 .startsWith("web release-failed: no commit; by alice@laptop\n")
                 .contains("The changes have been rolled back");
     }
+
+    @Test
+    void furtherOrReplacedMachine_isNoRelease() throws Exception {
+        String one = FakePlatform.FILE.replace("web: {on: [n1, n2]", "web: {on: [n1]");
+        platform.apply(one);
+        assertThat(platform.apply(FakePlatform.FILE))
+                .anyMatch(step -> step.startsWith("start web-n2"));
+        assertThat(sent).isEmpty();
+
+        platform.cluster.offline.add("n2");
+        assertThat(platform.apply(FakePlatform.FILE, "n2"))
+                .anyMatch(step -> step.startsWith("start web-n2"));
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void replacedMachine_withTheOnlyInstance_isNoRelease() throws Exception {
+        String one = FakePlatform.FILE.replace("web: {on: [n1, n2]", "web: {on: [n2]");
+        platform.cluster.allowsOutages = true;
+        platform.apply(one);
+        platform.cluster.offline.add("n2");
+        assertThat(platform.apply(one, "n2")).anyMatch(step -> step.startsWith("start web-n2"));
+        assertThat(sent).isEmpty();
+    }
 }
