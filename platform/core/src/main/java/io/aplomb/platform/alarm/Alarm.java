@@ -41,7 +41,7 @@ public record Alarm(Kind kind, String subject, String text, long raisedMs, long 
                     || this == INSTANCE_FAILED;
         }
 
-        /** Returns whether any outage can cause it. */
+        /** Returns whether an outage of its application, or of what that needs, can cause it. */
         boolean followsOutages() {
             return compareTo(INSTANCE_FAILED) >= 0;
         }

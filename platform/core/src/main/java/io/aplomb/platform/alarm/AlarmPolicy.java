@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,19 +58,16 @@ public final class AlarmPolicy {
     /** The cluster remembers a failure for 15 s, which is sure to include this many rounds. */
     private static final int FAILURE_ROUNDS = 2;
 
-    /** These rounds outlast the cluster's memory of the failures during a command. */
-    private static final int PLANNED_ROUNDS = 5;
-
-    /** The commands that restart processes, watch them, and report their failures. */
-    private static final Set<String> RESTARTING =
+    /** The outages of the entry, except an invalid certificate, which causes no other failure. */
+    private static final Set<ProblemKind> NOT_SERVING =
             Set.of(
-                    "apply",
-                    "app deploy",
-                    "app restart",
-                    "app rollback",
-                    "secret rotate",
-                    "machine replace",
-                    "rebuild");
+                    ProblemKind.NO_BALANCER,
+                    ProblemKind.ENTRY_FAILS,
+                    ProblemKind.BALANCER_SILENT,
+                    ProblemKind.FRONTEND_FULL,
+                    ProblemKind.ADDRESS_MISSING,
+                    ProblemKind.ADDRESS_DUPLICATED,
+                    ProblemKind.SITE_STARTING);
 
     /** Enough for a long drill, and small enough for one entry of the log. */
     private static final int MAX_ENDED = 100;
@@ -78,8 +76,9 @@ public final class AlarmPolicy {
     private final Map<String, PageWatch> pages = new HashMap<>();
     private final Map<Condition, Integer> presentRounds = new HashMap<>();
     private final Map<Condition, Integer> absentRounds = new HashMap<>();
+    private final PlannedFailures planned = new PlannedFailures();
     private int databaseRounds;
-    private int plannedRounds;
+    private boolean entryFails;
     private long completedRounds;
     private Join join = Join.NONE;
 
@@ -136,13 +135,14 @@ public final class AlarmPolicy {
     }
 
     /**
-     * Records that a command has the platform's lock. If it restarts processes, their failures
-     * raise no alarm until shortly after its end. What clients notice still does.
+     * Records that a command has the platform's lock in the next round. The failures of processes
+     * that begin while it changes their application raise no alarm, unless they last. What clients
+     * notice still does.
+     *
+     * @param changes tests whether the change of a resource is unfinished
      */
-    public void commandRuns(String command) {
-        if (RESTARTING.contains(command)) {
-            plannedRounds = PLANNED_ROUNDS;
-        }
+    public void commandRuns(String command, Predicate<String> changes) {
+        planned.commandRuns(command, changes);
     }
 
     /**
@@ -168,10 +168,8 @@ public final class AlarmPolicy {
                                 snapshot.machines()));
 
         Map<Condition, PlatformProblem> present = conditions(verdict.problems(), service);
-        if (plannedRounds > 0) {
-            plannedRounds--;
-            present.keySet().removeIf(condition -> condition.kind().isOfProcess());
-        }
+        removePlanned(present.keySet(), service);
+        entryFails = verdict.allProblems().stream().anyMatch(AlarmPolicy::stopsTheEntry);
         // A round without the condition cancels only one, so a crash loop is alerted too.
         presentRounds.replaceAll(
                 (condition, rounds) -> present.containsKey(condition) ? rounds : rounds - 1);
@@ -197,6 +195,22 @@ public final class AlarmPolicy {
         int outageRounds = reportsOutage(alarms) ? 0 : outageRounds(known, suspect);
         completedRounds++;
         return new Decision(new Alarms(alarms, faults, outageRounds), verdict);
+    }
+
+    private void removePlanned(Set<Condition> present, ServiceOverview service) {
+        Map<String, ServedApplication> failing = new HashMap<>();
+        for (Condition condition : present) {
+            if (condition.kind().isOfProcess()) {
+                owner(service, condition.subject())
+                        .ifPresent(application -> failing.put(condition.subject(), application));
+            }
+        }
+        Set<String> excused = planned.next(failing);
+        present.removeIf(each -> each.kind().isOfProcess() && excused.contains(each.subject()));
+    }
+
+    private static boolean stopsTheEntry(PlatformProblem problem) {
+        return problem.impact() == Impact.OUTAGE && NOT_SERVING.contains(problem.kind());
     }
 
     private int neededOutageRounds(ServiceOverview service) {
@@ -240,7 +254,10 @@ public final class AlarmPolicy {
             }
             faults.addAll(
                     pages.computeIfAbsent(application.name(), PageWatch::new)
-                            .update(backends, known, reportsOutage(known.alarms())));
+                            .update(
+                                    backends,
+                                    known,
+                                    isDisturbed(application, open(known.alarms()), service)));
         }
         return faults;
     }
@@ -306,9 +323,12 @@ public final class AlarmPolicy {
         return found;
     }
 
-    /** Returns the failure of an instance's resource that a problem of that instance includes. */
+    /** Returns the failure of a worker, or that which a problem of an instance includes. */
     private static Optional<PlatformProblem> crash(
             PlatformProblem problem, ServiceOverview service) {
+        if (problem.kind() == ProblemKind.WORKER_FAILED) {
+            return Optional.of(problem);
+        }
         boolean ofInstance =
                 service.applications().stream()
                         .flatMap(application -> application.instances().stream())
@@ -425,13 +445,11 @@ public final class AlarmPolicy {
             ServiceOverview service,
             long nowMs) {
         Condition database = new Condition(Alarm.Kind.DATABASE_DOWN, Database.SET);
-        boolean outage =
-                reportsOutage(alarms)
-                        || present.keySet().stream().anyMatch(each -> each.kind().isOutage());
         for (Condition due : present.keySet()) {
             if (presentRounds.getOrDefault(due, 0) < due.raiseRounds()
                     || isOpen(alarms, due)
-                    || (outage && due.kind().followsOutages())) {
+                    || followsAnOutage(
+                            due, Stream.concat(open(alarms), present.keySet().stream()), service)) {
                 continue;
             }
             boolean explained =
@@ -443,7 +461,7 @@ public final class AlarmPolicy {
             Condition cause = explained ? database : due;
             if (!isOpen(alarms, cause)) {
                 PlatformProblem problem = Objects.requireNonNull(present.get(cause));
-                // The cluster restarts an instance by itself, and its log has the reason.
+                // The cluster restarts a process by itself, and its log has the reason.
                 String text =
                         cause.kind() == Alarm.Kind.INSTANCE_FAILED
                                 ? problem.text()
@@ -453,6 +471,36 @@ public final class AlarmPolicy {
                 alarms.add(new Alarm(cause.kind(), cause.subject(), text, nowMs, 0));
             }
         }
+    }
+
+    private boolean followsAnOutage(
+            Condition due, Stream<Condition> others, ServiceOverview service) {
+        return due.kind().followsOutages()
+                && owner(service, due.subject())
+                        .filter(application -> isDisturbed(application, others, service))
+                        .isPresent();
+    }
+
+    /**
+     * Returns whether an application, its database, the shared files or the entry have an outage.
+     */
+    private boolean isDisturbed(
+            ServedApplication application, Stream<Condition> conditions, ServiceOverview service) {
+        return entryFails
+                || conditions.anyMatch(
+                        each ->
+                                switch (each.kind()) {
+                                    case DATABASE_DOWN -> !application.database().isEmpty();
+                                    case FILES_DOWN -> true;
+                                    case APPLICATION_DOWN ->
+                                            owner(service, each.subject())
+                                                    .equals(Optional.of(application));
+                                    default -> false;
+                                });
+    }
+
+    private static Stream<Condition> open(List<Alarm> alarms) {
+        return alarms.stream().filter(Alarm::isOpen).map(Condition::of);
     }
 
     /**

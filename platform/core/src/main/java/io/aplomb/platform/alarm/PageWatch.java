@@ -41,6 +41,9 @@ final class PageWatch {
 
     private int idleRounds;
 
+    /** For each backend, the rounds in which only others have served, and without a failure. */
+    private Map<String, Integer> relievedRounds = Map.of();
+
     private record Page(int rounds, long failures, boolean confirmed) {}
 
     PageWatch(String application) {
@@ -51,7 +54,7 @@ final class PageWatch {
      * Takes the backends of a round, and returns the faults.
      *
      * @param known the committed state, which may be that of another leader
-     * @param outage whether an outage has an alarm, and so explains any failure
+     * @param outage whether an outage explains any failure
      */
     List<MeasuredFault> update(Map<String, BackendStatus> backends, Alarms known, boolean outage) {
         Map<String, Outcomes> current = new HashMap<>();
@@ -60,7 +63,7 @@ final class PageWatch {
                         Optional.ofNullable(backend.outcomes())
                                 .ifPresent(it -> current.put(key, it)));
         List<MeasuredFault> faults = new ArrayList<>();
-        failingPage(current, known, outage).ifPresent(faults::add);
+        failingPage(inUse(current), known, outage).ifPresent(faults::add);
         MeasuredFault slow = new MeasuredFault(FaultKind.SLOWNESS, application, "");
         if (isSlow(current, known.faults().contains(slow), outage)) {
             faults.add(slow);
@@ -69,10 +72,40 @@ final class PageWatch {
         return faults;
     }
 
+    /**
+     * Leaves out the backends whose clients have gone to other balancers and are served well there.
+     * The former holder of the address never sees that a page works again.
+     */
+    private List<Outcomes> inUse(Map<String, Outcomes> current) {
+        boolean served = false;
+        boolean failed = false;
+        for (Map.Entry<String, Outcomes> entry : current.entrySet()) {
+            Outcomes before = previous.getOrDefault(entry.getKey(), entry.getValue());
+            served |= entry.getValue().succeeded() > before.succeeded();
+            failed |= entry.getValue().failed() > before.failed();
+        }
+        Map<String, Integer> next = new HashMap<>();
+        List<Outcomes> used = new ArrayList<>();
+        for (Map.Entry<String, Outcomes> entry : current.entrySet()) {
+            int rounds = relievedRounds.getOrDefault(entry.getKey(), 0);
+            if (!entry.getValue().equals(previous.get(entry.getKey()))) {
+                rounds = 0;
+            } else if (rounds < FAILING_ROUNDS) {
+                rounds = failed ? 0 : rounds + (served ? 1 : 0);
+            }
+            next.put(entry.getKey(), rounds);
+            if (rounds < FAILING_ROUNDS) {
+                used.add(entry.getValue());
+            }
+        }
+        relievedRounds = next;
+        return used;
+    }
+
     private Optional<MeasuredFault> failingPage(
-            Map<String, Outcomes> current, Alarms known, boolean outage) {
+            List<Outcomes> current, Alarms known, boolean outage) {
         Map<String, Long> failures = new HashMap<>();
-        for (Outcomes outcomes : current.values()) {
+        for (Outcomes outcomes : current) {
             for (FailingPage page : outcomes.failingPages()) {
                 failures.merge(page.name(), page.failures(), Math::max);
             }

@@ -367,14 +367,91 @@ class AlarmPolicyTest {
 
     @Test
     void crashLoop_duringARelease_isAnAlarmOnlyIfClientsAreHarmed_orItOutlastsTheRelease() {
-        assertThat(crashLoop(() -> policy.commandRuns("apply"))).isEmpty();
+        assertThat(crashLoop(() -> policy.commandRuns("apply", "web-a-80"::equals))).isEmpty();
         assertThat(run(600, 10, 0)).isEmpty();
 
         platform.setServers("DOWN");
-        assertThat(run(20, () -> policy.commandRuns("apply"))).containsExactly("application-down");
+        assertThat(run(20, () -> policy.commandRuns("apply", "web-a-80"::equals)))
+                .containsExactly("application-down");
         platform.setServers("UP");
         platform.failedResources.add("web-b-80@b");
         assertThat(run(60, 10, 0)).containsExactly("application-up", "instance-failed");
+    }
+
+    /** Lets a process fail for as long as the cluster remembers that, and then recover. */
+    private List<String> crash(String resource, Runnable eachRound) {
+        platform.failedResources.add(resource + "@b");
+        platform.restarted.add(resource);
+        List<String> messages = new ArrayList<>(run(15, eachRound));
+        platform.failedResources.clear();
+        messages.addAll(run(45, () -> {}));
+        return messages;
+    }
+
+    @Test
+    void worker_thatCrashesEveryMinute_isOneAlarmAndOneRecovery() {
+        platform.workers.add(new ServedWorker("web.worker-mail.b", "b", false, false, ""));
+        assertThat(crash("web.worker-mail.b", () -> {})).containsExactly("instance-failed");
+        assertThat(stored.alarms().getLast().text())
+                .contains("web.worker-mail.b")
+                .endsWith("run: aplomb app logs web");
+        for (int i = 0; i < 5; i++) {
+            assertThat(crash("web.worker-mail.b", () -> {})).isEmpty();
+        }
+        assertThat(run(600, 1, 0)).containsExactly("instance-stable");
+    }
+
+    @Test
+    void crash_whileACommandChangesSomethingElse_isAnAlarm() {
+        platform.serverStates.put("b", "DOWN");
+        assertThat(crash("web-b-80", () -> policy.commandRuns("apply", "blog-a-81"::equals)))
+                .containsExactly("instance-failed");
+    }
+
+    @Test
+    void crash_soonAfterARelease_isAnAlarm() {
+        assertThat(run(20, () -> policy.commandRuns("apply", "web-b-80"::equals))).isEmpty();
+        assertThat(run(5, 1, 0)).isEmpty();
+        platform.serverStates.put("b", "DOWN");
+        assertThat(crash("web-b-80", () -> {})).containsExactly("instance-failed");
+    }
+
+    @Test
+    void crash_atTheVeryEndOfARelease_isNoAlarm() {
+        assertThat(run(20, () -> policy.commandRuns("apply", "web-b-80"::equals))).isEmpty();
+        platform.serverStates.put("b", "DOWN");
+        assertThat(crash("web-b-80", () -> {})).isEmpty();
+    }
+
+    @Test
+    void invalidCertificate_hidesNoOtherAlarm() {
+        platform.certificates.put("a", List.of(new CertificateStatus("site.pem", 0, 1)));
+        assertThat(run(20, 0, 0)).containsExactly("entry-down");
+        platform.workers.add(new ServedWorker("web.job-clean", "", true, false, "status 3"));
+        assertThat(run(70, () -> platform.cartFailures++))
+                .containsExactly("job-failing", "page-failing");
+    }
+
+    @Test
+    void outageOfTheDatabase_hidesOnlyTheAlarmsOfApplicationsThatUseIt() {
+        platform.phase = DatabasePhase.ELECTING;
+        platform.workers.add(new ServedWorker("web.job-clean", "", true, false, "status 3"));
+        assertThat(run(60, 10, 0)).containsExactly("database-down");
+        platform.databaseName = "";
+        assertThat(run(5, 10, 0)).containsExactly("job-failing");
+    }
+
+    @Test
+    void failingPage_ofTheFormerHolderOfTheAddress_endsOnceTheNewOneHasNoFailures() {
+        assertThat(run(70, () -> platform.cartFailures++)).containsExactly("page-failing");
+        Runnable stillFailing =
+                () -> {
+                    platform.goodOnB += 10;
+                    platform.errorsOnB++;
+                };
+        assertThat(run(600, stillFailing)).isEmpty();
+        assertThat(run(130, () -> platform.goodOnB += 10)).containsExactly("page-works");
+        assertThat(run(600, 10, 0)).as("the address has returned").isEmpty();
     }
 
     @Test

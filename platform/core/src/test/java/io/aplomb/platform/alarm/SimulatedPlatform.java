@@ -50,6 +50,10 @@ final class SimulatedPlatform {
     final Set<String> hungBalancers = new HashSet<>();
     final Set<String> databaseRouters = new HashSet<>();
     final Set<String> failedResources = new HashSet<>();
+
+    /** The resources that run again, although their failure is remembered. */
+    final Set<String> restarted = new HashSet<>();
+
     final List<ServedWorker> workers = new ArrayList<>();
     DatabasePhase phase = DatabasePhase.SERVING;
     boolean hasFile = true;
@@ -68,6 +72,10 @@ final class SimulatedPlatform {
     long waiting;
     long webSockets;
     long slowed;
+
+    // The counters of the balancer on b.
+    long goodOnB;
+    long errorsOnB;
 
     /** The failures in a row of a page that has worked. */
     long cartFailures;
@@ -144,7 +152,9 @@ final class SimulatedPlatform {
                 agent,
                 "",
                 "",
-                failed || lost.contains(node) ? List.of() : List.of(node),
+                (failed && !restarted.contains(id)) || lost.contains(node)
+                        ? List.of()
+                        : List.of(node),
                 true,
                 failed ? "it failed" : "");
     }
@@ -260,7 +270,7 @@ final class SimulatedPlatform {
                                         : List.of(
                                                 new ProxyStatus.FailingPage(
                                                         "GET /cart", cartFailures)))
-                        : null;
+                        : goodOnB > 0 ? new Outcomes(goodOnB, errorsOnB, 0) : null;
         return new ProxyStatus(
                 1,
                 List.of(),

@@ -32,6 +32,8 @@ import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.node.StatusService;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.Journal;
+import io.aplomb.platform.plan.Rollback;
 import io.aplomb.platform.plan.Run;
 import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
@@ -43,6 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -236,7 +239,9 @@ public final class AlarmService implements DaemonService {
         }
         // A command that has died no longer renews its lock.
         Optional<Run> run = PlatformService.read(node.state(), RunValue.LOCK);
-        run.filter(_ -> !run.equals(lastRun)).map(Run::command).ifPresent(policy::commandRuns);
+        if (run.isPresent() && !run.equals(lastRun)) {
+            policy.commandRuns(run.get().command(), changes(node.state()));
+        }
         lastRun = run;
         Alarms known = read(node.state());
         AlarmPolicy.Decision decision =
@@ -253,6 +258,13 @@ public final class AlarmService implements DaemonService {
         if (!next.equals(known) && leads(node, node.state())) {
             commit(node, known, next);
         }
+    }
+
+    /** Returns the test of whether the change of a resource has begun and is unfinished. */
+    private static Predicate<String> changes(ClusterState state) throws IOException {
+        Rollback rollback = PlatformService.read(state, RunValue.ROLLBACK);
+        Journal journal = PlatformService.journal(state);
+        return id -> rollback.concerns(id) || journal.pendingInstances().contains(id);
     }
 
     /** Checks the applications' databases in turn, and stays with one that fails. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * The pages of one backend that have become worse: those that have worked and now fail, and those
@@ -25,6 +26,10 @@ final class PageRegressions {
     private static final int MAX_REPORTED = 4;
 
     private static final int MAX_NAME_CHARS = 100;
+
+    /** A segment of 20 characters, or one of 8 that has a digit or a capital letter. */
+    private static final Pattern TOKEN =
+            Pattern.compile("/(?:[^/]{20,}|(?=[^/]*[0-9A-Z])[^/]{8,})");
 
     /** Nothing is known about a page that nobody has requested for an hour. */
     private static final long FORGET_MS = 3_600_000;
@@ -79,9 +84,9 @@ final class PageRegressions {
         return pages[Math.floorMod(page, PAGES)] == page;
     }
 
-    /** A query can contain a token. */
+    /** A query can contain a token, and so can a segment of the path. */
     private static String printable(String name) {
-        String path = name.split("\\?", 2)[0];
+        String path = TOKEN.matcher(name.split("\\?", 2)[0]).replaceAll("/*");
         return path.substring(0, Math.min(path.length(), MAX_NAME_CHARS)).replaceAll("[^ -~]", "?");
     }
 

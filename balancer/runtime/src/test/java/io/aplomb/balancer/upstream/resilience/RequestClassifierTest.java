@@ -116,6 +116,16 @@ class RequestClassifierTest {
     }
 
     @Test
+    void failingPage_isReportedWithoutTheSegmentsThatMayBeTokens() {
+        classifier.pageFailed(
+                new Request(HOME, VISITOR, true),
+                () -> "POST /v1/webhook/9f86d081/xKqPzRtw/correcthorsebatterystaple/checkout.php",
+                nowMs);
+        assertThat(pages().failingPages())
+                .containsExactly(new FailingPage("POST /v1/webhook/*/*/*/checkout.php", 1));
+    }
+
+    @Test
     void slowResponse_counts_onlyForAPageThatIsUsuallyPrompt() {
         for (int i = 0; i < 100; i++) {
             succeed(HOME, VISITOR, 10);
