@@ -1,6 +1,5 @@
 package io.aplomb.cluster.alert;
 
-
 /**
  * An event with its sequence number in the alert log. Immutable.
  *
