@@ -22,8 +22,9 @@ import java.util.stream.Stream;
  */
 public record WorkingTree(Path directory, Path repository) {
     /**
-     * Prints a plus sign and the ignored paths, or nothing if Git is missing or knows no file there.
-     * The second argument is the home directory with the user's own settings, or empty. The third is the repository, which Git must be able to open.
+     * Prints a plus sign and the ignored paths, or nothing if Git is missing or knows no file
+     * there. The second argument is the home directory with the user's own settings, or empty. The
+     * third is the repository, which Git must be able to open.
      */
     private static final String IGNORED =
             "command -v git >/dev/null && cd \"$1\" || exit 0; [ -z \"$2\" ] || export HOME=\"$2\";"
@@ -61,7 +62,13 @@ public record WorkingTree(Path directory, Path repository) {
         try {
             list =
                     ThisComputer.output(
-                            LIST_LIMIT, MAX_LIST_BYTES, prefix, IGNORED, directory.toString(), home, repository.toString());
+                            LIST_LIMIT,
+                            MAX_LIST_BYTES,
+                            prefix,
+                            IGNORED,
+                            directory.toString(),
+                            home,
+                            repository.toString());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();

@@ -99,7 +99,8 @@ class IgnoredFilesTest {
                 .doesNotContain("dump.sql", "sub/cache/a", "lib/untracked");
 
         write("../.git/config", "[unfinished");
-        assertThatThrownBy(this::released).hasMessageContaining("Git cannot list the ignored files");
+        assertThatThrownBy(this::released)
+                .hasMessageContaining("Git cannot list the ignored files");
     }
 
     private void git(String... arguments) throws Exception {
