@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * The search of an application's output for writes that its read-only release has refused. The
- * kernel tells only the application, so its own messages are the only source. The result is advice,
- * and no decision depends on it. Immutable.
+ * kernel returns the error only to the application, so its messages are the only source. The result
+ * is advice, and no decision depends on it. Immutable.
  *
  * @param parameters those of the program's resource
  */

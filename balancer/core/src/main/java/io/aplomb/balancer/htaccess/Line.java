@@ -59,14 +59,14 @@ record Line(int number, String name, List<String> arguments, List<Line> inside) 
         if (end < 0) {
             throw new RuleException(number, "a '>' is missing");
         }
-        List<String> words = new ArrayList<>();
+        List<String> tokens = new ArrayList<>();
         for (Matcher word = WORD.matcher(text.substring(0, end)); word.find(); ) {
-            words.add(
+            tokens.add(
                     word.group(1) != null
                             ? word.group(1).replace("\\\"", "\"")
                             : word.group(word.group(2) != null ? 2 : 3));
         }
-        Line line = new Line(number, words.removeFirst(), words, new ArrayList<>());
+        Line line = new Line(number, tokens.removeFirst(), tokens, new ArrayList<>());
         if (text.startsWith("</")) {
             if (!open.pop().name.equalsIgnoreCase("<" + line.name.substring(2))) {
                 throw line.refuse("closes no section");

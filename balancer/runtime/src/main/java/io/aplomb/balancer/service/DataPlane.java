@@ -139,9 +139,7 @@ public final class DataPlane implements ManagedService {
         supervisor.routes(routes);
     }
 
-    /**
-     * Tells the serving process whether the machine's node is in standby. A new one assumes not.
-     */
+    /** Notifies the serving process whether this node is in standby. A new one assumes not. */
     public void setStandby(boolean standby) throws IOException {
         supervisor.serving().call(WorkerProtocol.STANDBY, standby);
     }

@@ -335,7 +335,7 @@ record AgentCall(
                 && application.deployment().dependencies().isEmpty()) {
             parameters.put(Build.IMPLIED, "true");
         }
-        parameters.put(Build.SCRATCH, OwnDirectories.words(scratch));
+        parameters.put(Build.SCRATCH, OwnDirectories.joined(scratch));
         return build(result, parameters);
     }
 

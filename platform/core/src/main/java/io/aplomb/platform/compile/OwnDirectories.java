@@ -26,7 +26,7 @@ public record OwnDirectories(
      * not {@linkplain #save saved} yet. A zero byte follows each name.
      */
     public static List<String> listing(String release, List<String> shared) {
-        return ShellScripts.command(WRITTEN_FILES, List.of("list", release, words(shared)));
+        return ShellScripts.command(WRITTEN_FILES, List.of("list", release, joined(shared)));
     }
 
     /** Returns the shell command with which a build ends. */
@@ -35,7 +35,7 @@ public record OwnDirectories(
         return ShellQuoting.line(
                 ShellScripts.command(
                         "link-shared.sh",
-                        List.of(target, words(paths.shared()), words(paths.scratch()))));
+                        List.of(target, joined(paths.shared()), joined(paths.scratch()))));
     }
 
     /** Returns the task that creates the shared directories, with the files of the release. */
@@ -43,13 +43,13 @@ public record OwnDirectories(
         return task(
                 release,
                 ShellScripts.command(
-                        "fill-shared.sh", List.of(application, files, words(paths.shared()))));
+                        "fill-shared.sh", List.of(application, files, joined(paths.shared()))));
     }
 
     /** Returns the task that copies what was written into earlier releases to the shared files. */
     public Task save(List<String> releases) {
         Stream<String> arguments =
-                Stream.of("save", files, words(paths.shared()), words(paths.scratch()));
+                Stream.of("save", files, joined(paths.shared()), joined(paths.scratch()));
         return task(
                 "/",
                 ShellScripts.command(
@@ -61,14 +61,14 @@ public record OwnDirectories(
         Map<String, String> variables =
                 new TreeMap<>(
                         Map.of(
-                                "APLOMB_SHARED", words(paths.shared()),
-                                "APLOMB_SCRATCH", words(paths.scratch())));
+                                "APLOMB_SHARED", joined(paths.shared()),
+                                "APLOMB_SCRATCH", joined(paths.scratch())));
         variables.values().removeIf(String::isEmpty);
         return variables;
     }
 
     /** The grammar allows no spaces in these paths. */
-    static String words(List<String> paths) {
+    static String joined(List<String> paths) {
         return String.join(" ", paths);
     }
 

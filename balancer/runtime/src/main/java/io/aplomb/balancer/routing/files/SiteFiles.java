@@ -28,7 +28,7 @@ public final class SiteFiles implements FileTree {
     public Kind kind(String path) {
         FileCalls.Status status = FileThreads.calls().status(path);
         if (status == null) {
-            // Only this call tells an absent file from a failure.
+            // Only this call distinguishes an absent file from a failure.
             Lookup lookup = Lookup.waiting(Htaccess.NAME, path);
             lookup.release();
             status = lookup.status();
