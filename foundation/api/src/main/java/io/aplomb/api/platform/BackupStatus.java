@@ -24,7 +24,8 @@ public record BackupStatus(
     /**
      * The backups that have passed a trial restore.
      *
-     * @param lastAtMs when the newest began; 0 if there is none
+     * @param lastAtMs when the newest began, or when its source was last found unchanged; 0 if
+     *     there is none
      * @param lastBytes the size of its data
      * @param overdue whether it is older than the limit
      */

@@ -427,6 +427,11 @@ public sealed interface PlatformOperation {
             options.put(
                     JobOption.BANDWIDTH.label(),
                     bandwidthKib == 0 ? "off" : Integer.toString(bandwidthKib));
+            if (job.equals(DataOperations.FILES_JOB) || job.equals(DataOperations.STATE_JOB)) {
+                // These jobs make a backup after each change, so a number alone covers no period.
+                options.put(JobOption.KEEP_WITHIN.label(), "6h");
+                options.put(JobOption.KEEP_HOURLY.label(), "48");
+            }
             options.put(JobOption.INCLUDE.label(), source);
             options.put(JobOption.INCLUDE_FILE.label(), certificate);
             options.values().removeIf(String::isEmpty);

@@ -190,12 +190,12 @@ record DataReader(YamlReader yaml, SiteMachines machines) {
                 && value.has("credentials")) {
             yaml.error(value.at("credentials"), "a directory needs no credentials", "remove them");
         }
-        String every = value.text("every").orElse("1d");
+
         return new Backups(
                 location,
                 value.text("credentials"),
-                every,
-                value.text("files-every").orElse(every),
+                value.text("every").orElse("1d"),
+                value.text("files-every").orElse("5m"),
                 value.count("keep", 7),
                 value.count("bandwidth", 0));
     }

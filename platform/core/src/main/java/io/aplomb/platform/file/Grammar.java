@@ -267,7 +267,7 @@ final class Grammar {
                     optional(
                             "files-every",
                             BACKUP_INTERVAL,
-                            "The interval for the shared files. Default: the same."),
+                            "The interval for the shared files. Default: 5m."),
                     optional("keep", new Count(1, 99), "The newest backups to keep. Default: 7."),
                     optional(
                             "bandwidth",

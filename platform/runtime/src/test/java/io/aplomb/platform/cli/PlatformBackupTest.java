@@ -84,7 +84,7 @@ class PlatformBackupTest {
                             1,
                             0,
                             0,
-                            new Backup.Details(files, 0, "", ""),
+                            new Backup.Details(files, 0, "", "", "", 0),
                             false,
                             new Backup.Trial(3000, ""));
             Job job =

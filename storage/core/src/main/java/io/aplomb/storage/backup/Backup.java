@@ -31,10 +31,29 @@ public record Backup(
      * @param position the end of a database's log after the copy, in the engine's notation; empty
      *     if it is unknown
      * @param included the job's {@link JobOption#INCLUDE} when the backup began
+     * @param fingerprint a digest, taken before the copy, of the attributes of all files or of the
+     *     cluster's secrets; empty if it is unknown
+     * @param unchangedAtMs when the files last had that fingerprint again; 0 if they have not
      */
-    public record Details(String supplement, long vanishedFiles, String position, String included) {
+    public record Details(
+            String supplement,
+            long vanishedFiles,
+            String position,
+            String included,
+            String fingerprint,
+            long unchangedAtMs) {
         /** The details of a backup of the cluster. */
-        public static final Details NONE = new Details("", 0, "", "");
+        public static final Details NONE = new Details("", 0, "", "", "", 0);
+
+        private Details with(String nextSupplement, long nextUnchangedAtMs) {
+            return new Details(
+                    nextSupplement,
+                    vanishedFiles,
+                    position,
+                    included,
+                    fingerprint,
+                    nextUnchangedAtMs);
+        }
     }
 
     /**
@@ -60,6 +79,11 @@ public record Backup(
         return trial.problem.equals(Trial.DAMAGED);
     }
 
+    /** Returns a time such that the copy has every earlier change of its source. */
+    public long untilMs() {
+        return Math.max(startedAtMs, details.unchangedAtMs);
+    }
+
     Backup afterTrial(long nowMs, String problem) {
         return with(diverged, new Trial(problem.isEmpty() ? nowMs : trial.verifiedAtMs, problem));
     }
@@ -76,15 +100,23 @@ public record Backup(
 
     Backup copied(UnaryOperator<String> copies) {
         String supplement = details.supplement.isEmpty() ? "" : copies.apply(details.supplement);
+        return with(copies.apply(snapshot), details.with(supplement, details.unchangedAtMs));
+    }
+
+    Backup unchangedAt(long timeMs) {
+        return with(snapshot, details.with(details.supplement, timeMs));
+    }
+
+    private Backup with(String nextSnapshot, Details next) {
         return new Backup(
-                copies.apply(snapshot),
+                nextSnapshot,
                 node,
                 startedAtMs,
                 finishedAtMs,
                 sizeBytes,
                 series,
                 firstLog,
-                new Details(supplement, details.vanishedFiles, details.position, details.included),
+                next,
                 diverged,
                 trial);
     }

@@ -70,7 +70,7 @@ public record BackupEvent(Kind kind, String subject, String text) {
     }
 
     private static void addBackupEvents(Job old, Job job, List<BackupEvent> events) {
-        if (old.attempts().failures() == 0 && job.attempts().failures() > 0) {
+        if (old.lastingFailures() == 0 && job.lastingFailures() > 0) {
             events.add(new BackupEvent(Kind.FAILED, job.name(), job.attempts().problem()));
         }
         List<String> damaged = new ArrayList<>();
@@ -106,7 +106,7 @@ public record BackupEvent(Kind kind, String subject, String text) {
     }
 
     private static boolean isFailing(Job job) {
-        return job.alerts().overdue() || job.attempts().failures() > 0;
+        return job.alerts().overdue() || job.lastingFailures() > 0;
     }
 
     private static void addArchiveEvents(Job old, Job job, List<BackupEvent> events) {

@@ -186,7 +186,8 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
         }
         Catalog ended = new Catalog(destinations, jobs, minus(runs, run::equals));
         // A run that has failed may have left a lock or a snapshot, or may have met a lock.
-        if (run.kind() == Run.Kind.BACKUP || !problem.isEmpty()) {
+        if (!problem.isEmpty()
+                || (run.kind() == Run.Kind.BACKUP && needsCleaningAfter(run, nowMs))) {
             ended =
                     ended.withDestination(
                             run.destination(), it -> it.withCleaning(true, it.cleaning()));
@@ -213,6 +214,14 @@ public record Catalog(List<Destination> destinations, List<Job> jobs, List<Run> 
                                             it.cleaning().after(nowMs, problem)));
             case VERIFY, RESTORE -> ended;
         };
+    }
+
+    private boolean needsCleaningAfter(Run run, long nowMs) {
+        return job(run.job())
+                .flatMap(job ->
+                        destination(run.destination())
+                                .filter(it -> Schedule.needsCleaningAfter(job, it, nowMs)))
+                .isPresent();
     }
 
     /** Ends the runs whose nodes or daemons no longer carry them out. */

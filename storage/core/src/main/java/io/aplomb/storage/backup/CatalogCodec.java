@@ -105,6 +105,7 @@ public final class CatalogCodec {
                 .setOverdue(job.alerts().overdue())
                 .setArchiveLate(job.alerts().archiveLate())
                 .setAwaitedSinceMs(job.alerts().awaitedSinceMs())
+                .setChangedAtMs(job.alerts().changedAtMs())
                 .build();
     }
 
@@ -133,7 +134,11 @@ public final class CatalogCodec {
                         archive.getUntilMs(),
                         read(archive.getAttempts()),
                         archive.getFormerEndsMsList()),
-                new Job.Alerts(it.getOverdue(), it.getArchiveLate(), it.getAwaitedSinceMs()));
+                new Job.Alerts(
+                        it.getOverdue(),
+                        it.getArchiveLate(),
+                        it.getAwaitedSinceMs(),
+                        it.getChangedAtMs()));
     }
 
     private static BackupProto.Backup write(Backup it) {
@@ -151,6 +156,8 @@ public final class CatalogCodec {
                 .setVanishedFiles(it.details().vanishedFiles())
                 .setPosition(it.details().position())
                 .setIncluded(it.details().included())
+                .setFingerprint(it.details().fingerprint())
+                .setUnchangedAtMs(it.details().unchangedAtMs())
                 .setDiverged(it.diverged())
                 .build();
     }
@@ -168,7 +175,9 @@ public final class CatalogCodec {
                         it.getSupplement(),
                         it.getVanishedFiles(),
                         it.getPosition(),
-                        it.getIncluded()),
+                        it.getIncluded(),
+                        it.getFingerprint(),
+                        it.getUnchangedAtMs()),
                 it.getDiverged(),
                 new Backup.Trial(it.getVerifiedAtMs(), it.getProblem()));
     }

@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,17 @@ public record Job(
      * @param archiveLate whether the log is not being archived
      * @param awaitedSinceMs since when the set has been served although none of its log is
      *     archived; 0 if that is not so
+     * @param changedAtMs when a node last found a change that needs a backup at once; 0 if none has
      */
-    public record Alerts(boolean overdue, boolean archiveLate, long awaitedSinceMs) {
-        static final Alerts NONE = new Alerts(false, false, 0);
+    public record Alerts(
+            boolean overdue, boolean archiveLate, long awaitedSinceMs, long changedAtMs) {
+        static final Alerts NONE = new Alerts(false, false, 0, 0);
     }
+
+    /**
+     * A frequent job meets most restarts of its machine, and repeats its backup within a minute.
+     */
+    private static final int TOLERATED_FAILURES = 2;
 
     /** Copies the lists. */
     public Job {
@@ -78,6 +86,62 @@ public record Job(
                         !each.diverged() && each.series() == newestFirst.getFirst().series())
                 .findFirst()
                 .or(() -> newestFirst.stream().findFirst());
+    }
+
+    /**
+     * Returns the later backups that may have files of a time which its {@link #baseFor base}
+     * lacks, oldest first. The last one is the first that began at or after that time.
+     */
+    public List<Backup> following(Backup base, long timeMs) {
+        List<Backup> found = new ArrayList<>();
+        long reachedMs = base.untilMs();
+        for (Backup each : backups) {
+            if (settings.hasFiles()
+                    && reachedMs < timeMs
+                    && each.isVerified()
+                    && each.startedAtMs() > base.startedAtMs()) {
+                found.add(each);
+                reachedMs = each.untilMs();
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** Returns the failures since the last backup, without those that a frequent job tolerates. */
+    public int lastingFailures() {
+        return Math.max(0, attempts.failures() - (settings.isFrequent() ? TOLERATED_FAILURES : 0));
+    }
+
+    /**
+     * Returns the backup from which the next one takes the unchanged files. There is none after a
+     * failed trial or a lasting failure, whose cause may be damage to that backup.
+     */
+    public Optional<Backup> parent() {
+        return backups.reversed().stream()
+                .filter(each -> !each.trial().equals(Backup.Trial.NONE))
+                .findFirst()
+                .filter(last -> last.isVerified() && lastingFailures() == 0);
+    }
+
+    /** Records that the source still had the fingerprint of a backup at a time. */
+    public Job withUnchanged(String snapshot, long timeMs) {
+        List<Backup> all =
+                changed(each -> each.snapshot().equals(snapshot), each -> each.unchangedAt(timeMs));
+        return new Job(settings, definition, all, attempts, archive, alerts);
+    }
+
+    /**
+     * Records a change that needs a backup at once, if the job has a schedule and knows of none.
+     *
+     * @param isOutdated tests whether the last verified backup lacks a change
+     */
+    public Job withChange(Predicate<Backup> isOutdated, long nowMs) {
+        return !settings.imported()
+                        && settings.intervalMs(JobOption.EVERY).isPresent()
+                        && !Schedule.lacksChange(this)
+                        && lastVerified().filter(isOutdated).isPresent()
+                ? with(new Alerts(alerts.overdue, alerts.archiveLate, alerts.awaitedSinceMs, nowMs))
+                : this;
     }
 
     /** Returns the job as a cluster sees it that has found it in a repository. */
@@ -154,13 +218,14 @@ public record Job(
     }
 
     /**
-     * Returns a copy with only one backup, whose snapshots have been copied to another repository.
+     * Returns a copy with only some backups, whose snapshots have been copied to another
+     * repository.
      *
      * @param copies returns the short identifier of a snapshot's copy
      */
-    public Job withOnly(Backup backup, UnaryOperator<String> copies) {
-        return new Job(
-                settings, definition, List.of(backup.copied(copies)), attempts, archive, alerts);
+    public Job withOnly(List<Backup> some, UnaryOperator<String> copies) {
+        List<Backup> all = some.stream().map(each -> each.copied(copies)).toList();
+        return new Job(settings, definition, all, attempts, archive, alerts);
     }
 
     /** Returns a copy that also has those of some backups which it does not list. */

@@ -9,6 +9,11 @@ public enum JobOption implements Setting {
     AT("02:00", ValueSyntax.TIME_OF_DAY, "the time of day, in UTC, from which the intervals count"),
     // The counts have two digits, because every commit carries the list of backups.
     KEEP("7", ValueSyntax.ONE_TO_99, "the number of newest verified backups to keep"),
+    KEEP_WITHIN(
+            "off",
+            ValueSyntax.INTERVAL_OR_OFF,
+            "the period of which all verified backups are kept, up to 99, or off"),
+    KEEP_HOURLY("0", ValueSyntax.ZERO_TO_99, "the hours of which the last verified backup is kept"),
     KEEP_DAILY("7", ValueSyntax.ZERO_TO_99, "the days of which the last verified backup is kept"),
     KEEP_WEEKLY("4", ValueSyntax.ZERO_TO_99, "the weeks of which the last verified backup is kept"),
     MAX_AGE(

@@ -29,7 +29,7 @@ public final class JobReport {
                 settings.imported() ? "imported" : settings.text(JobOption.EVERY),
                 new BackupStatus.Verified(
                         (int) job.backups().stream().filter(Backup::isVerified).count(),
-                        job.lastVerified().map(Backup::startedAtMs).orElse(0L),
+                        job.lastVerified().map(Backup::untilMs).orElse(0L),
                         job.lastVerified().map(Backup::sizeBytes).orElse(0L),
                         job.alerts().overdue()),
                 job.archive().untilMs(),
@@ -61,6 +61,9 @@ public final class JobReport {
         discontinuity(job).ifPresent(problems::add);
         if (Schedule.lacksIncluded(job)) {
             problems.add("the newest files and releases have no verified backup yet");
+        }
+        if (Schedule.lacksChange(job)) {
+            problems.add("a changed secret or certificate has no verified backup yet");
         }
         if (destination.damaged()) {
             problems.add("the repository has damaged data; the next backup repairs it");
@@ -114,7 +117,7 @@ public final class JobReport {
 
     static String lastVerified(Job job) {
         return job.lastVerified()
-                .map(last -> "the last verified backup is of " + time(last.startedAtMs()))
+                .map(last -> "the last verified backup is of " + time(last.untilMs()))
                 .orElse("there is no verified backup");
     }
 

@@ -49,6 +49,19 @@ public record JobSettings(
                 : OptionalInt.of(number(JobOption.BANDWIDTH));
     }
 
+    /** Returns whether the source is a directory or a volume. */
+    public boolean hasFiles() {
+        return source instanceof Source.Directory || source instanceof Source.SharedVolume;
+    }
+
+    /**
+     * Returns whether files are backed up more than once a day. Such a job makes no backup of
+     * unchanged files, and its trial restores extract only the changes.
+     */
+    public boolean isFrequent() {
+        return hasFiles() && intervalMs(JobOption.EVERY).orElse(Schedule.DAY_MS) < Schedule.DAY_MS;
+    }
+
     /** Returns whether the source is a database whose log is to be archived. */
     public boolean archivesLog() {
         return !imported && hasLog();

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 
 /** The choice of the backups and snapshots to keep. */
 public final class Retention {
-    private static final long DAY_MS = 86_400_000;
+    private static final long HOUR_MS = 3_600_000;
+    private static final long DAY_MS = 24 * HOUR_MS;
     private static final long WEEK_MS = 7 * DAY_MS;
 
     /** The first day of 1970 was a Thursday, and a week begins on Monday. */
@@ -18,6 +19,9 @@ public final class Retention {
 
     /** The newest backups that have failed their trial are kept for examination. */
     private static final int KEPT_UNVERIFIED = 2;
+
+    /** The limit for {@link JobOption#KEEP_WITHIN}. Every commit carries the list of backups. */
+    private static final int MAX_RECENT = 99;
 
     /** An import falls back to an older description if the newest is unreadable. */
     private static final int KEPT_DESCRIPTIONS = 2;
@@ -45,9 +49,26 @@ public final class Retention {
         List<Backup> newestFirst = backups.reversed().stream().filter(counts).toList();
         Set<Backup> kept = new HashSet<>();
         newestFirst.stream().limit(settings.number(JobOption.KEEP)).forEach(kept::add);
+        settings.intervalMs(JobOption.KEEP_WITHIN)
+                .ifPresent(periodMs -> kept.addAll(recent(newestFirst, periodMs)));
+        kept.addAll(lastOfPeriods(newestFirst, HOUR_MS, settings.number(JobOption.KEEP_HOURLY)));
         kept.addAll(lastOfPeriods(newestFirst, DAY_MS, settings.number(JobOption.KEEP_DAILY)));
         kept.addAll(lastOfPeriods(newestFirst, WEEK_MS, settings.number(JobOption.KEEP_WEEKLY)));
         return kept;
+    }
+
+    /**
+     * Returns the backups that restore the times of a period, which ends with the newest backup.
+     * The oldest of them began before that period.
+     */
+    private static List<Backup> recent(List<Backup> newestFirst, long periodMs) {
+        long within =
+                newestFirst.stream()
+                        .takeWhile(each ->
+                                newestFirst.getFirst().startedAtMs() - each.startedAtMs()
+                                        < periodMs)
+                        .count();
+        return newestFirst.stream().limit(Math.min(within + 1, MAX_RECENT)).toList();
     }
 
     /** Periods without a backup do not count, so nothing expires while backups fail. */

@@ -23,7 +23,10 @@ public final class Schedule {
     /** The number of days in which all data of a repository is read once. */
     public static final int SHARES = 30;
 
-    private static final long DAY_MS = 86_400_000;
+    static final long DAY_MS = 86_400_000;
+
+    /** A frequent job reads all files again when another machine takes over, which takes time. */
+    private static final long MIN_FREQUENT_AGE_MS = 1_800_000;
 
     private Schedule() {}
 
@@ -58,10 +61,11 @@ public final class Schedule {
         return job.attempts().failures() > 0
                 || lacksBase(job)
                 || lacksIncluded(job)
+                || lacksChange(job)
                 || job.lastVerified()
                         .filter(last ->
-                                last.startedAtMs() >= slotMs
-                                        && last.startedAtMs() <= nowMs + everyMs.getAsLong())
+                                last.untilMs() >= slotMs
+                                        && last.untilMs() <= nowMs + everyMs.getAsLong())
                         .isEmpty();
     }
 
@@ -86,6 +90,22 @@ public final class Schedule {
                         .isPresent();
     }
 
+    /** Returns whether a node has found a change since the last verified backup began. */
+    static boolean lacksChange(Job job) {
+        return job.lastVerified()
+                .filter(last -> last.startedAtMs() < job.alerts().changedAtMs())
+                .isPresent();
+    }
+
+    /**
+     * Returns whether a destination is to be cleaned after a successful backup. A cleaning reads
+     * the directories of all backups and delays the logs, so a frequent job asks for one a day.
+     */
+    static boolean needsCleaningAfter(Job job, Destination destination, long nowMs) {
+        return !job.settings().isFrequent()
+                || Math.abs(nowMs - destination.cleaning().lastAtMs()) >= DAY_MS;
+    }
+
     /** Returns whether a job's log must be copied now. */
     public static boolean isArchiveDue(Job job, long nowMs) {
         return job.settings().archivesLog()
@@ -106,8 +126,11 @@ public final class Schedule {
         if (settings.imported()) {
             return OptionalLong.empty();
         }
+        long minMs = settings.isFrequent() ? MIN_FREQUENT_AGE_MS : 0;
         return settings.text(JobOption.MAX_AGE).isEmpty()
-                ? settings.intervalMs(JobOption.EVERY).stream().map(ms -> 2 * ms).findFirst()
+                ? settings.intervalMs(JobOption.EVERY).stream()
+                        .map(ms -> Math.max(minMs, 2 * ms))
+                        .findFirst()
                 : settings.intervalMs(JobOption.MAX_AGE);
     }
 
@@ -118,7 +141,7 @@ public final class Schedule {
      */
     static Job.Alerts alerts(Job job, boolean expectsLog, long nowMs) {
         JobSettings settings = job.settings();
-        long ageMs = nowMs - job.lastVerified().map(Backup::startedAtMs).orElse(settings.sinceMs());
+        long ageMs = nowMs - job.lastVerified().map(Backup::untilMs).orElse(settings.sinceMs());
         long lateMs =
                 Math.max(
                         MIN_LATE_MS,
@@ -136,6 +159,9 @@ public final class Schedule {
                                         || job.alerts().archiveLate()
                                         || nowMs - awaitedSinceMs > lateMs);
         return new Job.Alerts(
-                ageMs > maxAgeMs(settings).orElse(Long.MAX_VALUE), late, awaitedSinceMs);
+                ageMs > maxAgeMs(settings).orElse(Long.MAX_VALUE),
+                late,
+                awaitedSinceMs,
+                job.alerts().changedAtMs());
     }
 }

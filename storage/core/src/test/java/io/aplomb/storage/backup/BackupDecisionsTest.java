@@ -54,7 +54,9 @@ final class BackupDecisionsTest {
                                 "extra-" + snapshot,
                                 3,
                                 "at-" + snapshot,
-                                job.settings().text(JobOption.INCLUDE)),
+                                job.settings().text(JobOption.INCLUDE),
+                                "",
+                                0),
                         false,
                         Backup.Trial.NONE);
         return job.withBackup(backup, List.of("--engine=postgresql"))

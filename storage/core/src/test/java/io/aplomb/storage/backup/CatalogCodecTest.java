@@ -68,7 +68,7 @@ final class CatalogCodecTest {
                         43,
                         44,
                         45,
-                        new Backup.Details("supplement", 46, "0/1", ""),
+                        new Backup.Details("supplement", 46, "0/1", "", "", 0),
                         true,
                         new Backup.Trial(47, "damaged"));
         return new Job(
@@ -78,6 +78,6 @@ final class CatalogCodecTest {
                 List.of(backup),
                 new Attempts(32, 33, "late"),
                 new Archive(34, 35, "0/2", 36, new Attempts(37, 38, "gap")),
-                new Job.Alerts(true, true, 39));
+                new Job.Alerts(true, true, 39, 0));
     }
 }

@@ -94,7 +94,7 @@ class RestorePointTest {
         assertThat(CatalogCodec.parseDescription(CatalogCodec.describe(job))).contains(job);
         assertThat(JobReport.gaps(JOB.with(broken)))
                 .containsExactly("between 1970-01-01T00:01:00Z and the next backup");
-        assertThat(JobReport.gaps(job.withOnly(next, name -> name))).isEmpty();
+        assertThat(JobReport.gaps(job.withOnly(List.of(next), name -> name))).isEmpty();
         assertThat(JobReport.gaps(JOB.with(first.advanced("b", 90_000, true)))).isEmpty();
     }
 
@@ -141,7 +141,7 @@ class RestorePointTest {
 
     @Test
     void copyToAnotherRepository_hasOnlyOneBackup_underItsNewIdentifier() {
-        assertThat(JOB.withOnly(BACKUP, id -> "copy-" + id).backups())
+        assertThat(JOB.withOnly(List.of(BACKUP), id -> "copy-" + id).backups())
                 .extracting(Backup::snapshot, Backup::details)
                 .containsExactly(tuple("copy-base", Backup.Details.NONE));
     }

@@ -62,6 +62,42 @@ class VolumeDecisionsTest {
     }
 
     @Test
+    void directReading_needsABrickWithWholeFiles() {
+        assertThat(DirectReading.wholeCopy(HEALTHY, "a")).contains(A);
+        assertThat(DirectReading.wholeCopy(HEALTHY, "w")).isEmpty();
+        assertThat(
+                        DirectReading.wholeCopy(
+                                volume(Map.of("features.shard", "on"), A, B, ARBITER), "a"))
+                .isEmpty();
+        assertThat(DirectReading.wholeCopy(volume(Map.of(), A, B), "a")).isEmpty();
+        assertThat(
+                        DirectReading.wholeCopy(
+                                HEALTHY.withDefinition(
+                                        4, new Definition("id", true, 1, List.of(A, B), Map.of())),
+                                "a"))
+                .isEmpty();
+    }
+
+    @Test
+    void directReading_ofABrickThatMayLackAChange_isRefused() {
+        Volume healing = with(with(HEALTHY, A, ONLINE, 5), ARBITER, ONLINE, 5);
+        Volume comparing =
+                healing.withReport(A, BrickReport.Comparison.DUE)
+                        .withReport(B, BrickReport.Comparison.DUE);
+        Volume withoutA = with(healing, A, BrickState.UNKNOWN, 0);
+
+        assertThat(DirectReading.isCandidate(HEALTHY, B)).isTrue();
+        assertThat(DirectReading.isCandidate(healing, A)).isTrue();
+        assertThat(DirectReading.withRecords(healing, A)).containsExactly(ARBITER);
+        assertThat(DirectReading.isCandidate(healing, B)).isFalse();
+        assertThat(DirectReading.isCandidate(comparing, B)).isFalse();
+        assertThat(DirectReading.isCandidate(withoutA, B)).isFalse();
+        assertThat(DirectReading.isCandidate(with(withoutA, ARBITER, BrickState.UNKNOWN, 0), B))
+                .isFalse();
+        assertThat(DirectReading.isCandidate(with(healing, B, BrickState.UNKNOWN, 0), A)).isTrue();
+    }
+
+    @Test
     void tuning_addsOnlyWhatTheAdministratorHasNotSet() {
         Volume own = volume(Map.of("cluster.shd-max-threads", "2"), A, B, ARBITER);
 

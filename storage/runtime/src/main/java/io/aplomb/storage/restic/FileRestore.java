@@ -40,6 +40,12 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
         String writeTo(Path directory) throws IOException, InterruptedException;
     }
 
+    /** The work that writes one path of a backup. */
+    public interface PathProducer {
+        /** Writes a relative path and its parents into an empty private directory. */
+        void writeTo(Path directory, Path path) throws IOException, InterruptedException;
+    }
+
     /** Prepares a restore that replaces the files of its target. */
     public FileRestore(Supplement supplement, Path work) {
         this(supplement, work, false);
@@ -108,7 +114,7 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
      * @param path absolute, or relative to the source; its parent must exist
      * @return the absolute path
      */
-    public String mergePath(Restic restic, String snapshot, GuardedDirectory source, Path path)
+    public String mergePath(GuardedDirectory source, Path path, PathProducer producer)
             throws IOException, InterruptedException {
         Path live = source.path().resolve(path).normalize();
         Path parent = live.getParent();
@@ -126,14 +132,14 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
         SpaceGuard.run(
                 extracted,
                 () -> {
-                    restic.extractPath(snapshot, supplement, extracted, relative);
+                    producer.writeTo(extracted, relative);
                     return "";
                 });
         Path saved = extracted.resolve(relative);
         Path savedParent = Objects.requireNonNull(saved.getParent());
         if (!Files.exists(saved, LinkOption.NOFOLLOW_LINKS)
                 || !savedParent.toRealPath().equals(savedParent)) {
-            throw new IOException("backup %s does not have %s".formatted(snapshot, relative));
+            throw new IOException("the backup does not have " + relative);
         }
         // The saved attributes of the source do not apply to the parent.
         return new FileRestore(new Supplement("", 0, supplement.entries()), work)

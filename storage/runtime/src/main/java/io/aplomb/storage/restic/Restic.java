@@ -69,6 +69,13 @@ public final class Restic implements AutoCloseable {
     /** The minor version since which restic can extract sparse files, and omit its scan. */
     private static final int SPARSE_VERSION = 15;
 
+    /**
+     * Runs a program to which the kernel shows no extended attribute of the class "trusted"
+     * (xattr(7)). Gluster keeps its own there.
+     */
+    static final List<String> WITHOUT_TRUSTED =
+            List.of("setpriv", "--bounding-set=-sys_admin", "--inh-caps=-sys_admin", "--");
+
     private final String program;
     private final RepositoryAccess access;
     private final ScratchDirectory files;
@@ -222,27 +229,38 @@ public final class Restic implements AutoCloseable {
      *
      * @param inside the beginning of a command line that runs a program in it
      * @param excluded restic's patterns of the files to leave out
+     * @param isBrick whether it is a brick of GlusterFS, whose own files and attributes are left
+     *     out
      */
-    public record Tree(Path path, List<String> inside, List<String> excluded) {}
+    public record Tree(Path path, List<String> inside, List<String> excluded, boolean isBrick) {}
 
     /** Prepares the backup of a directory, which must exist. */
     public Tree tree(GuardedDirectory directory, List<String> excluded)
             throws IOException, InterruptedException {
-        return new Tree(
-                directory.path(),
-                directory.isExposed()
-                        ? directory.entered(Files.createDirectories(file("source")))
-                        : List.of("env", "--chdir=" + directory.path()),
-                excluded);
+        return new Tree(directory.path(), inside(directory), excluded, false);
     }
 
     /**
-     * Returns what {@link #storeDirectory} omits.
-     *
-     * @param work a private directory for temporary files
+     * Like {@link #tree}, for a brick; empty if its file system cannot hide Gluster's attributes.
      */
-    public static Supplement scan(Tree tree, Path work) throws IOException, InterruptedException {
-        return Supplement.scan(tree.inside(), tree.path(), tree.excluded(), work);
+    public Optional<Tree> brick(GuardedDirectory directory)
+            throws IOException, InterruptedException {
+        List<String> inside = inside(directory);
+        List<String> prefix = Stream.concat(inside.stream(), WITHOUT_TRUSTED.stream()).toList();
+        if (!SystemPrograms.run(prefix, "getfattr", "--match=^trusted[.]", ".").isBlank()) {
+            return Optional.empty();
+        }
+        String top = literal(directory.path().toString());
+        List<String> excluded =
+                Supplement.GLUSTER_NAMES.stream().map(name -> top + "/" + name).toList();
+        return Optional.of(new Tree(directory.path(), inside, excluded, true));
+    }
+
+    private List<String> inside(GuardedDirectory directory)
+            throws IOException, InterruptedException {
+        return directory.isExposed()
+                ? directory.entered(Files.createDirectories(file("source")))
+                : List.of("env", "--chdir=" + directory.path());
     }
 
     /**
@@ -255,10 +273,11 @@ public final class Restic implements AutoCloseable {
             throws IOException, InterruptedException {
         // By itself, restic would consider only the snapshots that this machine has made.
         List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                "--one-file-system",
-                                parent.map(id -> "--parent=" + id).orElse("--force")));
+                new ArrayList<>(List.of(parent.map(id -> "--parent=" + id).orElse("--force")));
+        // Gluster serves all of a brick, even if an overlay gives its files another device.
+        if (!tree.isBrick()) {
+            arguments.add("--one-file-system");
+        }
         if (parent.isPresent() && minorVersion() >= SPARSE_VERSION) {
             // The scan only estimates the size, which the parent has too.
             arguments.add("--no-scan");
@@ -266,6 +285,9 @@ public final class Restic implements AutoCloseable {
         tree.excluded().forEach(each -> arguments.add("--exclude=" + each));
         arguments.add(".");
         List<String> command = backup(tags, arguments);
+        if (tree.isBrick()) {
+            command.addAll(command.indexOf(program), WITHOUT_TRUSTED);
+        }
         command.addAll(0, tree.inside());
         SkippedFiles skipped = new SkippedFiles(tree.path(), System.currentTimeMillis());
         List<Integer> statuses = statuses(List.of("true"), command, Map.of());
@@ -290,7 +312,7 @@ public final class Restic implements AutoCloseable {
     public Stored storeWhole(GuardedDirectory directory, Map<String, String> tags)
             throws IOException, InterruptedException {
         List<String> command = backup(tags, List.of("--force", "."));
-        command.addAll(0, tree(directory, List.of()).inside());
+        command.addAll(0, inside(directory));
         run(command);
         return summary(tail("output"));
     }
@@ -419,10 +441,59 @@ public final class Restic implements AutoCloseable {
     }
 
     /** Like {@link #extract}, for one relative path and its parents. */
-    void extractPath(String snapshot, Supplement supplement, Path target, Path path)
+    public void extractPath(String snapshot, Supplement supplement, Path target, Path path)
             throws IOException, InterruptedException {
-        String pattern = path.toString().replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
-        restore(snapshot, supplement, target, List.of("--include=/" + pattern));
+        restore(snapshot, supplement, target, List.of("--include=/" + literal(path.toString())));
+    }
+
+    /** Returns the pattern that matches only a path. */
+    static String literal(String path) {
+        return path.replaceAll("[\\\\*?\\[\\]]", "\\\\$0");
+    }
+
+    /** Like {@link #extract}, for at least the files whose contents an earlier snapshot lacks. */
+    public void extractNew(String earlier, String snapshot, Supplement supplement, Path target)
+            throws IOException, InterruptedException {
+        extractListed(
+                command("diff", "--no-lock", "--json", earlier, snapshot),
+                snapshot,
+                supplement,
+                target);
+    }
+
+    /**
+     * Like {@link #extractNew}, also for the files and links that differ only in their attributes.
+     */
+    void extractDifferent(String earlier, String snapshot, Supplement supplement, Path target)
+            throws IOException, InterruptedException {
+        extractListed(
+                command("diff", "--no-lock", "--json", "--metadata", earlier, snapshot),
+                snapshot,
+                supplement,
+                target);
+    }
+
+    private void extractListed(
+            List<String> diff, String snapshot, Supplement supplement, Path target)
+            throws IOException, InterruptedException {
+        run(diff);
+        // restic goes on after a directory that it cannot read, and exits with 0.
+        if (ResticErrors.suggestsDamage(
+                diff, 0, tail("errors.1").replaceAll("(?m)^.*retrying after.*$", ""))) {
+            throw new DamageException(
+                    "restic cannot compare %s with an earlier backup".formatted(snapshot));
+        }
+        List<String> patterns;
+        try (BufferedReader output = Files.newBufferedReader(file("output"))) {
+            patterns = Changes.parse(output).patterns();
+        }
+        if (!patterns.isEmpty()) {
+            restore(
+                    snapshot,
+                    supplement,
+                    target,
+                    patterns.stream().map(each -> "--include=" + each).toList());
+        }
     }
 
     private void restore(String snapshot, Supplement supplement, Path target, List<String> filter)

@@ -4,20 +4,26 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.aplomb.base.BundledText;
+import io.aplomb.base.hash.Digest;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
 import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,11 +56,20 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
     private static final String TAR =
             "tar --format=pax --numeric-owner --acls --xattrs --xattrs-include='*' --file=\"$1\" ";
 
-    /** Both programs exit with 1 if a file changes meanwhile. restic reports unreadable files. */
-    private static final String SCAN =
-            TAR
-                    + "--create --no-recursion . || [ $? = 1 ] || exit\n"
-                    + "find . -xdev ! -type d \\( ! -type f -o -size +64k \\) -fprintf \"$2\" '%y %i %n %U %G %m %T@ %s %b\\0%P\\0%l\\0' || [ $? = 1 ]";
+    private static final String SCAN = BundledText.script(Supplement.class, "scan.sh");
+
+    /** The patterns of Gluster's own names in the top directory of a brick. */
+    static final List<String> GLUSTER_NAMES = List.of(".glusterfs", ".glusterfs-anonymous-inode-*");
+
+    /** Enough to tell two states of one directory apart. Every commit carries the fingerprints. */
+    private static final int FINGERPRINT_BYTES = 12;
+
+    /**
+     * The result of an examination.
+     *
+     * @param fingerprint differs after each change that restic would notice
+     */
+    public record Scan(Supplement supplement, String fingerprint) {}
 
     /**
      * A file. Each character of a name stands for one byte.
@@ -83,20 +98,48 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
     /**
      * Examines a directory.
      *
-     * @param inside the beginning of a command line that runs a program in it
-     * @param work a private directory for two temporary files
+     * @param work a private directory for temporary files
      */
-    static Supplement scan(List<String> inside, Path directory, List<String> excluded, Path work)
-            throws IOException, InterruptedException {
+    public static Scan scan(Restic.Tree tree, Path work) throws IOException, InterruptedException {
         Path top = work.resolve("top.tar");
         Path list = work.resolve("entries");
-        SystemPrograms.run(inside, "sh", "-c", SCAN, "sh", top.toString(), list.toString());
+        Path all = work.resolve("all");
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                "sh",
+                                "-c",
+                                SCAN,
+                                "sh",
+                                top.toString(),
+                                list.toString(),
+                                all.toString()));
+        if (tree.isBrick()) {
+            command.addAll(0, Restic.WITHOUT_TRUSTED);
+            command.addAll(GLUSTER_NAMES);
+        }
+        SystemPrograms.run(tree.inside(), command.toArray(String[]::new));
+        return new Scan(read(tree, top, list), fingerprint(tree, all));
+    }
+
+    private static String fingerprint(Restic.Tree tree, Path listing) throws IOException {
+        MessageDigest digest = Digest.SHA_256.create();
+        digest.update((tree.path() + "\0" + tree.excluded()).getBytes(UTF_8));
+        Files.copy(listing, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        return HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
+    }
+
+    private static Supplement read(Restic.Tree tree, Path top, Path list) throws IOException {
+        Path directory = tree.path();
+        // Gluster gives each file of a brick a further name.
+        String singleLink = tree.isBrick() ? "2" : "1";
         List<Entry> entries = new ArrayList<>();
         long specialFiles = 0;
         long chars = 0;
         try (Scanner fields = new Scanner(list, ISO_8859_1).useDelimiter("\0")) {
             while (fields.hasNext()) {
-                Entry entry = entry(fields.next().split(" "), fields.next(), fields.next());
+                Entry entry =
+                        entry(fields.next().split(" "), fields.next(), fields.next(), singleLink);
                 boolean regular = entry.type.equals("f");
                 specialFiles += regular ? 0 : 1;
                 // Holes only save space, so they must not make a backup fail.
@@ -105,7 +148,8 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
                                 ? entry.holesBytes >= MIN_HOLES_BYTES && chars < MAX_CHARS / 2
                                 : isOmitted(entry);
                 if (wanted
-                        && !isExcluded(RawNames.resolve(directory, bytes(entry.name)), excluded)) {
+                        && !isExcluded(
+                                RawNames.resolve(directory, bytes(entry.name)), tree.excluded())) {
                     entries.add(entry);
                     chars += ENTRY_CHARS + entry.name.length() + entry.target.length();
                 }
@@ -120,12 +164,12 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
                 Base64.getEncoder().encodeToString(Files.readAllBytes(top)), specialFiles, entries);
     }
 
-    private static Entry entry(String[] fields, String name, String target) {
+    private static Entry entry(String[] fields, String name, String target, String singleLink) {
         return new Entry(
                 fields[0],
                 name,
                 target,
-                fields[2].equals("1") ? "" : fields[1],
+                fields[2].equals(singleLink) ? "" : fields[1],
                 Integer.parseUnsignedInt(fields[3]),
                 Integer.parseUnsignedInt(fields[4]),
                 Integer.parseInt(fields[5], 8),

@@ -135,7 +135,8 @@ class ResticTest {
         Restic.Tree tree =
                 restic.tree(
                         guarded("source"), List.of("socket.sk*", directory + "/source/cache/*"));
-        Supplement supplement = Json.read(Json.write(Restic.scan(tree, work())), Supplement.class);
+        Supplement supplement =
+                Json.read(Json.write(Supplement.scan(tree, work()).supplement()), Supplement.class);
         String snapshot = restic.storeDirectory(tree, Optional.empty(), Map.of()).snapshot();
         FileRestore.Producer producer =
                 target -> {
@@ -254,17 +255,117 @@ class ResticTest {
     }
 
     @Test
+    void backup_ofABrick_hasNeitherGlustersFilesNorItsAttributes() throws Exception {
+        sh(
+                """
+                cd source; mkdir app; echo one >app/file; ln app/file app/twin; ln -s file app/link; mkdir app/.glusterfs
+                setfattr -n user.note -v mine . app/file; chown -R 1234 .
+                """);
+        String saved = sh(DESCRIBE, "source");
+        sh(
+                """
+                cd source; touch -r . ../time; mkdir -p .glusterfs/ab .glusterfs-anonymous-inode-1; touch -r ../time .
+                ln -P app/file app/link .glusterfs/ab; setfattr -h -n trusted.gfid -v 1 . app app/file app/link
+                """);
+        Restic.Tree tree = restic.brick(guarded("source")).orElseThrow();
+        Supplement.Scan scan = Supplement.scan(tree, work());
+        String snapshot = restic.storeDirectory(tree, Optional.empty(), Map.of()).snapshot();
+
+        new FileRestore(scan.supplement(), work())
+                .fill(
+                        guarded("restored"),
+                        target -> {
+                            restic.extract(snapshot, scan.supplement(), target);
+                            return "";
+                        });
+
+        assertThat(sh(DESCRIBE, "restored")).isEqualTo(saved);
+        assertThat(scan.supplement().entries()).isEmpty();
+        sh("echo ok >source/.glusterfs/health_check");
+        assertThat(Supplement.scan(tree, work()).fingerprint()).isEqualTo(scan.fingerprint());
+        sh("cd source/app; touch -r file ../../time; echo two >file; touch -r ../../time file");
+        assertThat(Supplement.scan(tree, work()).fingerprint()).isNotEqualTo(scan.fingerprint());
+    }
+
+    @Test
+    void extractionOfChanges_readsTheNewFilesOnly_andFindsDamageToThem() throws Exception {
+        sh("cd source; mkdir d; echo 1 | tee same d/changed gone");
+        String earlier = store();
+        sh(
+                """
+                ls vault/data/*/* >packs; cd source; rm gone; mkdir new; echo 2 >d/changed
+                head -c 100k /dev/urandom >new/a; echo 3 >"$(printf 'd/caf\\351[*\\nb')"
+                """);
+        String snapshot = store();
+        Path target = work();
+
+        restic.extractNew(earlier, snapshot, Supplement.NONE, target);
+
+        assertThat(sh("cd \"$1\"; cat d/*; ls . new", target.toString()))
+                .isEqualTo("3\n2\n.:\nd\nnew\n\nnew:\na\n");
+        sh(
+                "dd if=/dev/zero of=$(ls -S vault/data/*/* | grep -vFf packs | head -n 1) bs=1k seek=50 count=1 conv=notrunc");
+        assertThatThrownBy(() -> restic.extractNew(earlier, snapshot, Supplement.NONE, work()))
+                .isInstanceOf(DamageException.class);
+    }
+
+    @Test
+    void laterFiles_addWhatExistedAtTheTime_andFollowNoLink() throws Exception {
+        sh(
+                """
+                mkdir outside; cd source; mkdir d; echo old | tee d/edited-before d/edited-after d/deleted d/swapped
+                ln -s "$PWD/../outside" link; ln -s one current; touch -h -d @1000 d/* link current
+                """);
+        String earlier = store();
+        sh(
+                """
+                cd source; rm d/deleted link; mkdir new link late; ln -sfn two current
+                echo new | tee d/edited-before d/edited-after d/swapped d/before d/after new/before new/after link/before late/after
+                touch -h -d @2000 */*before link current; touch -d @500 d/swapped
+                """);
+        String later = store();
+        Path copy = work();
+        restic.extract(earlier, Supplement.NONE, copy);
+
+        new LaterFiles(earlier, later, Supplement.NONE, 3_000_000).addTo(restic, copy);
+
+        assertThat(
+                        sh(
+                                "cd \"$1\"; ls -A; readlink current; grep -r . | LC_ALL=C sort",
+                                copy.toString()))
+                .isEqualTo(
+                        """
+                        current
+                        d
+                        link
+                        new
+                        two
+                        d/before:new
+                        d/deleted:old
+                        d/edited-after:old
+                        d/edited-before:new
+                        d/swapped:old
+                        link/before:new
+                        new/before:new
+                        """);
+        assertThat(directory.resolve("outside")).isEmptyDirectory();
+    }
+
+    @Test
     void restore_ofOnePath_leavesTheOthersAlone() throws Exception {
         sh(
                 "cd source; mkdir -p 'app/[a], b'; echo old | tee 'app/[a], b/file' app/other; chown -R 1234 app; chmod 700 app");
         GuardedDirectory source = guarded("source");
-        Supplement supplement = Restic.scan(restic.tree(source, List.of()), work());
+        Supplement supplement =
+                Supplement.scan(restic.tree(source, List.of()), work()).supplement();
         String snapshot = store();
         String saved = sh(DESCRIBE, "source/app/[a], b");
         sh("cd source/app; rm -r '[a], b'; echo new >other; ln -s ../../vault link");
 
-        new FileRestore(supplement, work())
-                .mergePath(restic, snapshot, source, Path.of("app/[a], b"));
+        FileRestore.PathProducer producer =
+                (target, path) -> restic.extractPath(snapshot, supplement, target, path);
+
+        new FileRestore(supplement, work()).mergePath(source, Path.of("app/[a], b"), producer);
 
         assertThat(sh(DESCRIBE, "source/app/[a], b")).isEqualTo(saved);
         assertThat(sh("cat source/app/other; stat -c %u:%a source/app"))
@@ -280,7 +381,7 @@ class ResticTest {
         for (Map.Entry<String, String> refusal : refusals.entrySet()) {
             FileRestore restore = new FileRestore(supplement, work());
             Path path = Path.of(refusal.getKey());
-            assertThatThrownBy(() -> restore.mergePath(restic, snapshot, source, path))
+            assertThatThrownBy(() -> restore.mergePath(source, path, producer))
                     .hasMessageContaining(refusal.getValue());
         }
     }

@@ -124,7 +124,12 @@ public final class Backups implements AutoCloseable {
 
     private String restorePath(NodeContext here, Request request, Path path) {
         Runs.Body<String> body = context -> new Restoration(context).restorePath(request, path);
-        return tasks.start(request, task -> runs.execute(here, task, request, body)).id();
+        Task.Body steps =
+                task -> {
+                    new RequestSteps(here, runs, task).backUpUntilTarget(request);
+                    return runs.execute(here, task, request, body);
+                };
+        return tasks.start(request, steps).id();
     }
 
     private String restoreTable(NodeContext here, Request request, String table) {

@@ -1,6 +1,7 @@
 package io.aplomb.storage.backup.node;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.base.hash.Digest;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.controller.ClusterState;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,9 @@ record ClusterArchive(
     /** Far more than a certificate with its chain and its key. */
     private static final int MAX_INCLUDED_BYTES = 256 << 10;
 
+    /** Enough to tell two states apart. Every commit carries the fingerprints. */
+    private static final int FINGERPRINT_CHARS = 24;
+
     ClusterArchive {
         // JSON may omit the component.
         includedFile = Objects.requireNonNullElse(includedFile, "");
@@ -74,6 +79,27 @@ record ClusterArchive(
                 files,
                 secrets,
                 fetchIncludedFile(local, job));
+    }
+
+    /** Returns a text that differs after each change of a secret, and discloses none. */
+    static String fingerprint(ClusterState state) {
+        StringBuilder all = new StringBuilder();
+        new TreeMap<>(state.secrets())
+                .forEach((name, secret) ->
+                        all.append(name).append(' ').append(secret.ciphertext()).append('\n'));
+        return Digest.SHA_256.hex(all.toString()).substring(0, FINGERPRINT_CHARS);
+    }
+
+    /** Returns when this machine's copy of the file that a job includes has changed; 0 for none. */
+    static long includedFileChangedAtMs(Job job) {
+        String path = job.settings().text(JobOption.INCLUDE_FILE);
+        try {
+            return path.isEmpty()
+                    ? 0
+                    : ((FileTime) Files.getAttribute(Path.of(path), "unix:ctime")).toMillis();
+        } catch (IOException _) {
+            return 0;
+        }
     }
 
     private static String fetchIncludedFile(NodeContext local, Job job) throws IOException {

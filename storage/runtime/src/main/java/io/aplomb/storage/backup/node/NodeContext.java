@@ -10,19 +10,25 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.pki.SecretCipher;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.backup.DatabaseCatalog;
+import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
+import io.aplomb.storage.volume.DirectReading;
+import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.node.VolumeResources;
+import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The cluster node on which backups run, and the things that they reach through it. Thread-safe.
@@ -124,14 +130,37 @@ public record NodeContext(
     public Optional<String> copier(Job job) {
         Source source = job.settings().source();
         if (source instanceof Source.SharedVolume || source instanceof Source.Cluster) {
-            List<String> all = readers(source);
-            return all.stream()
-                    .skip(job.attempts().failures() % Math.max(1, all.size()))
-                    .findFirst();
+            List<String> all =
+                    source instanceof Source.SharedVolume(String name)
+                            ? fastestFirst(job, name)
+                            : readers(source);
+            return all.stream().skip(job.lastingFailures() % Math.max(1, all.size())).findFirst();
         }
         return source instanceof Source.Database(String set) && job.attempts().failures() % 2 == 0
                 ? databases.replica(set).filter(node.state()::isUp).or(() -> reader(source))
                 : reader(source);
+    }
+
+    /**
+     * Returns the readers of a volume, beginning with those that can read their own brick. Among
+     * these, the node of the last backup comes first, because another reads all files again.
+     */
+    private List<String> fastestFirst(Job job, String name) {
+        VolumeStore store = new VolumeStore(node);
+        Optional<Volume> volume = store.find(name).map(store::reachable);
+        Predicate<String> hasBrick =
+                reader ->
+                        volume.flatMap(it ->
+                                        DirectReading.wholeCopy(it, reader)
+                                                .filter(brick ->
+                                                        DirectReading.isCandidate(it, brick)))
+                                .isPresent();
+        String last = job.lastVerified().map(Backup::node).orElse("");
+        return readers(job.settings().source()).stream()
+                .sorted(
+                        Comparator.comparing((String each) -> !hasBrick.test(each))
+                                .thenComparing(each -> !each.equals(last)))
+                .toList();
     }
 
     /** Returns the local directory of a volume or a directory. */

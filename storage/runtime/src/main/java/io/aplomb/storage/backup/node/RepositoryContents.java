@@ -69,8 +69,9 @@ public record RepositoryContents(
 
     /**
      * Adds the backups of a job's older descriptions, of which an append-only repository has one
-     * for each backup ever made. Each costs a run of restic, so the search begins with the first
-     * description after the target, and ends as soon as none can list a better backup.
+     * for each backup ever made. Each costs a run of restic, so the search begins with the second
+     * description after the target, which lists the backups that complete the target's files, and
+     * ends as soon as none can list a better backup.
      */
     private static Job completed(Restic restic, List<Snapshot> all, Job newest, long targetMs)
             throws IOException, InterruptedException {
@@ -80,8 +81,10 @@ public record RepositoryContents(
                         .toList();
         long later = own.stream().filter(each -> each.timeMs() > targetMs).count();
         Job job = newest;
-        for (Snapshot each : own.stream().skip(Math.max(1, later - 1)).toList()) {
-            if (job.baseFor(targetMs).filter(it -> it.finishedAtMs() > each.timeMs()).isPresent()) {
+        for (Snapshot each : own.stream().skip(Math.max(1, later - 2)).toList()) {
+            if (job.baseFor(targetMs)
+                    .filter(it -> Math.max(it.finishedAtMs(), it.untilMs()) > each.timeMs())
+                    .isPresent()) {
                 break;
             }
             List<Backup> listed =
@@ -138,13 +141,14 @@ public record RepositoryContents(
         copy.create();
         for (RestorePoint point : points) {
             Backup backup = point.backup();
-            if (!isStored(backup, snapshots)) {
-                throw new IOException(
-                        "the repository lacks a snapshot of backup " + backup.snapshot());
+            List<Snapshot> needed = new ArrayList<>();
+            for (Backup part : point.backups()) {
+                if (!isStored(part, snapshots)) {
+                    throw new IOException(
+                            "the repository lacks a snapshot of backup " + part.snapshot());
+                }
+                snapshots.stream().filter(each -> each.isPartOf(part)).forEach(needed::add);
             }
-            List<Snapshot> needed =
-                    new ArrayList<>(
-                            snapshots.stream().filter(each -> each.isPartOf(backup)).toList());
             needed.addAll(point.log().snapshots());
             progress.accept(
                     "%s: backup %s, %s in %d snapshot(s)"
@@ -157,7 +161,7 @@ public record RepositoryContents(
         }
         List<Snapshot> copies = copy.snapshots();
         for (RestorePoint point : points) {
-            Job job = point.job().withOnly(point.backup(), id -> copyOf(id, copies));
+            Job job = point.job().withOnly(point.backups(), id -> copyOf(id, copies));
             copy.storeText(CatalogCodec.describe(job), Snapshot.descriptionTags(job));
         }
     }

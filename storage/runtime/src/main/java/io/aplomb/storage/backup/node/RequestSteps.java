@@ -18,7 +18,6 @@ import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.LockedException;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.ScratchDirectory;
-import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +45,9 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
      * neither does an imported job. A backup is also repeated after it has met an abandoned lock.
      */
     String perform(Request request) throws IOException, InterruptedException {
+        if (request.kind() == Run.Kind.RESTORE) {
+            backUpUntilTarget(request);
+        }
         if (request.kind() == Run.Kind.CLEAN || request.kind() == Run.Kind.RESTORE) {
             return execute(request);
         }
@@ -73,6 +74,34 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
             }
             removeAbandonedLocks(job);
             return execute(request);
+        }
+    }
+
+    /**
+     * Backs up the files if a restore is to a time after their last backup. It would otherwise
+     * replace a file that has changed in between by its older version. The source may be lost, so a
+     * failure is only reported.
+     */
+    void backUpUntilTarget(Request restore) throws IOException, InterruptedException {
+        local.store().catchUp();
+        Job job = RunContext.job(local, restore.subject());
+        Optional<String> copier = local.copier(job);
+        if (!job.settings().hasFiles()
+                || job.settings().imported()
+                || copier.isEmpty()
+                || job.lastVerified().filter(last -> last.untilMs() < restore.timeMs()).isEmpty()) {
+            return;
+        }
+        task.step("backing up the latest changes on " + copier.get());
+        long sinceMs = Math.min(restore.timeMs(), System.currentTimeMillis());
+        String id = local.peers().start(copier.get(), Request.backup(job.name(), sinceMs));
+        Poll poll = new Poll(Poll.UNTIL_INTERRUPTED);
+        TaskStatus status;
+        do {
+            status = local.peers().await(copier.get(), id);
+        } while (status.state() == TaskStatus.State.RUNNING && poll.pause());
+        if (status.state() == TaskStatus.State.FAILED) {
+            LOG.warn("{}: {}", job.name(), status.text());
         }
     }
 
@@ -110,7 +139,7 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 context.job()
                         .lastVerified()
                         .filter(last ->
-                                last.startedAtMs() >= sinceMs
+                                last.untilMs() >= sinceMs
                                         && last.series() == series
                                         && !last.diverged());
         if (recent.isPresent()) {
@@ -121,12 +150,42 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         }
         Job job = context.job();
         long startedAtMs = System.currentTimeMillis();
+        return switch (job.settings().source()) {
+            case Source.Cluster _ ->
+                    make(context, job, startedAtMs, tags -> storeCluster(context, job, tags));
+            case Source.Database(String set) ->
+                    make(context, job, startedAtMs, tags -> storeDatabase(context, job, set, tags));
+            case Source.SharedVolume _, Source.Directory _ -> {
+                FileBackup files = FileBackup.begin(context);
+                Optional<Backup> identical =
+                        files.identical().filter(_ -> sinceMs != Long.MAX_VALUE);
+                yield identical.isPresent()
+                        ? recordUnchanged(context, identical.get(), startedAtMs)
+                        : make(context, job, startedAtMs, files::store);
+            }
+        };
+    }
+
+    private static String recordUnchanged(RunContext context, Backup backup, long timeMs)
+            throws IOException, InterruptedException {
+        context.commit(job -> job.withUnchanged(backup.snapshot(), timeMs));
+        context.describe(context.job());
+        return "no file has changed since backup " + backup.snapshot();
+    }
+
+    /** The work that stores a source. */
+    private interface Storing {
+        StoredCopy store(Map<String, String> tags) throws IOException, InterruptedException;
+    }
+
+    private String make(RunContext context, Job job, long startedAtMs, Storing storing)
+            throws IOException, InterruptedException {
         long totalBytes = estimateBytes(job);
         task.step(
                 "storing " + job.settings().source().label(),
                 () -> context.restic().progress(totalBytes));
         List<String> definition = definition(job);
-        Copy copy = store(context, job, Snapshot.baseTags(job, context.destination(), definition));
+        StoredCopy copy = storing.store(Snapshot.baseTags(job, context.destination(), definition));
         Restic.Stored stored = copy.stored();
         Backup backup =
                 new Backup(
@@ -141,7 +200,9 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                                 copy.supplement(),
                                 stored.vanishedFiles(),
                                 copy.position(),
-                                job.settings().text(JobOption.INCLUDE)),
+                                job.settings().text(JobOption.INCLUDE),
+                                copy.fingerprint(),
+                                0),
                         false,
                         Backup.Trial.NONE);
         context.commit(known -> known.withBackup(backup, definition));
@@ -151,7 +212,16 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 context,
                 context.job(),
                 each -> each.isDamaged() && !context.destination().damaged());
-        String result = trial(context, backup, true);
+        // A trial that has failed may have met damage to the parent, so the next one extracts all.
+        Optional<Backup> parent = job.parent().filter(_ -> job.settings().isFrequent());
+        String result =
+                trial(
+                        context,
+                        backup,
+                        restoration ->
+                                parent.isPresent()
+                                        ? restoration.trialOfChanges(parent.get(), backup)
+                                        : restoration.trial(backup, true));
         return stored.vanishedFiles() == 0
                 ? result
                 : "%s; %d file(s) vanished while the directory was read"
@@ -208,21 +278,12 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         local.store().catchUp();
     }
 
-    /** A stored copy of a source, with the texts of its {@link Backup.Details}. */
-    private record Copy(Restic.Stored stored, String supplement, String position) {}
-
-    private Copy store(RunContext context, Job job, Map<String, String> tags)
+    private StoredCopy storeCluster(RunContext context, Job job, Map<String, String> tags)
             throws IOException, InterruptedException {
-        return switch (job.settings().source()) {
-            case Source.Cluster _ ->
-                    new Copy(
-                            context.restic()
-                                    .storeText(Json.write(ClusterArchive.of(local, job)), tags),
-                            storeIncluded(context, job),
-                            "");
-            case Source.Database(String set) -> storeDatabase(context, job, set, tags);
-            case Source.SharedVolume _, Source.Directory _ -> storeDirectory(context, job, tags);
-        };
+        String fingerprint = ClusterArchive.fingerprint(local.node().state());
+        Restic.Stored stored =
+                context.restic().storeText(Json.write(ClusterArchive.of(local, job)), tags);
+        return new StoredCopy(stored, storeIncluded(context, job), "", fingerprint);
     }
 
     /** Returns the snapshot of the directory that a job includes, or an empty text. */
@@ -238,7 +299,8 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 .snapshot();
     }
 
-    private Copy storeDatabase(RunContext context, Job job, String set, Map<String, String> tags)
+    private StoredCopy storeDatabase(
+            RunContext context, Job job, String set, Map<String, String> tags)
             throws IOException, InterruptedException {
         BackupEngine engine = RunContext.engine(local, job);
         try (ScratchDirectory scratch = context.scratch()) {
@@ -246,10 +308,11 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
             engine.awaitLog(job.archive().position());
             try (BackupEngine.Dump dump = engine.dump(scratch.share(engine.account()))) {
                 Restic.Stored stored = context.restic().storeOutput(dump, tags);
-                return new Copy(
+                return new StoredCopy(
                         stored,
                         "",
-                        job.archive().series() == 0 ? "" : engine.position(job.settings().id()));
+                        job.archive().series() == 0 ? "" : engine.position(job.settings().id()),
+                        "");
             } catch (IOException failed) {
                 if (engine.showsDamage(failed)) {
                     local.databases().reportDamage(set);
@@ -259,58 +322,28 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
         }
     }
 
-    private Copy storeDirectory(RunContext context, Job job, Map<String, String> tags)
-            throws IOException, InterruptedException {
-        List<String> excluded =
-                Stream.of(job.settings().text(JobOption.EXCLUDE).split(","))
-                        .filter(each -> !each.isEmpty())
-                        .toList();
-        Restic.Tree tree =
-                context.restic().tree(local.directory(job.settings().source()), excluded);
-        Supplement supplement;
-        try (ScratchDirectory work = context.scratch()) {
-            supplement = Restic.scan(tree, work.path());
-        }
-        // restic skips the files that the last snapshot has, although that may be damaged.
-        Optional<String> parent =
-                job.backups().reversed().stream()
-                        .findFirst()
-                        .filter(last -> last.isVerified() && job.attempts().failures() == 0)
-                        .map(Backup::snapshot);
-        Restic.Stored stored = context.restic().storeDirectory(tree, parent, tags);
-        if (stored.files() + supplement.specialFiles() == 0) {
-            throw new IOException(tree.path() + " has no files; is its disk mounted?");
-        }
-        return new Copy(
-                stored,
-                context.restic()
-                        .storeText(Json.write(supplement), context.tags(Snapshot.Kind.SUPPLEMENT))
-                        .snapshot(),
-                "");
-    }
-
     private String verify(RunContext context, String snapshot)
             throws IOException, InterruptedException {
         Job job = context.job();
-        Optional<Backup> backup =
-                snapshot.isEmpty()
-                        ? job.backups().reversed().stream().findFirst()
-                        : job.find(snapshot);
-        return trial(
-                context,
-                backup.orElseThrow(() -> new IOException("there is no such backup")),
-                snapshot.isEmpty());
+        Backup backup =
+                (snapshot.isEmpty()
+                                ? job.backups().reversed().stream().findFirst()
+                                : job.find(snapshot))
+                        .orElseThrow(() -> new IOException("there is no such backup"));
+        return trial(context, backup, restoration -> restoration.trial(backup, snapshot.isEmpty()));
+    }
+
+    /** A kind of trial restore, which describes what it has found. */
+    private interface Trial {
+        String run(Restoration restoration) throws IOException, InterruptedException;
     }
 
     /** Restores a backup into a scratch directory, and records the outcome. */
-    private String trial(RunContext context, Backup backup, boolean withLog)
+    private String trial(RunContext context, Backup backup, Trial trial)
             throws IOException, InterruptedException {
         String result;
         try {
-            result =
-                    context.restic()
-                            .confirmingDamage(
-                                    () -> new Restoration(context).trial(backup, withLog));
+            result = context.restic().confirmingDamage(() -> trial.run(new Restoration(context)));
         } catch (IOException failed) {
             context.commit(job ->
                     job.withTrial(

@@ -15,6 +15,7 @@ import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.FileRestore;
 import io.aplomb.storage.restic.GuardedDirectory;
+import io.aplomb.storage.restic.LaterFiles;
 import io.aplomb.storage.restic.ScratchDirectory;
 import io.aplomb.storage.restic.SnapshotFiles;
 import io.aplomb.storage.restic.SpaceGuard;
@@ -63,6 +64,29 @@ record Restoration(RunContext context) {
                 case Source.SharedVolume _, Source.Directory _ ->
                         tryFiles(backup, privateDirectory(scratch, "data"));
             };
+        } finally {
+            context.restic().useCache(context.local().cacheDirectory());
+        }
+    }
+
+    /** Like {@link #trial}, for the files whose contents a verified backup lacks. */
+    String trialOfChanges(Backup verified, Backup backup) throws IOException, InterruptedException {
+        try (ScratchDirectory scratch = context.scratch()) {
+            // Only downloads fill this cache, so each new part of the index is read back once.
+            context.restic().useCache(context.local().cacheDirectory().resolve("trials"));
+            Path target = privateDirectory(scratch, "data");
+            Supplement supplement = supplement(backup);
+            ScratchDirectory.requireSpace(target, 0);
+            context.task().step("extracting the changes of backup " + backup.snapshot());
+            return SpaceGuard.run(
+                    target,
+                    () -> {
+                        context.restic()
+                                .extractNew(
+                                        verified.snapshot(), backup.snapshot(), supplement, target);
+                        return "%d file(s) extracted, and the others are those of backup %s"
+                                .formatted(countFiles(target), verified.snapshot());
+                    });
         } finally {
             context.restic().useCache(context.local().cacheDirectory());
         }
@@ -123,7 +147,7 @@ record Restoration(RunContext context) {
                                 : stageDatabase(recovery);
                     }
                     case Source.SharedVolume _, Source.Directory _ ->
-                            restoreFiles(backup, into, request.keepsNewer());
+                            restoreFiles(backup, into, request);
                 };
         return "backup %s is restored: %s".formatted(backup.snapshot(), result);
     }
@@ -134,11 +158,22 @@ record Restoration(RunContext context) {
         GuardedDirectory source = context.local().directory(context.job().settings().source());
         context.task().step("restoring %s from backup %s".formatted(path, backup.snapshot()));
         try (ScratchDirectory work = context.scratch()) {
+            Supplement supplement = supplement(backup);
+            List<Backup> following = context.job().following(backup, request.timeMs());
+            FileRestore.PathProducer producer =
+                    (directory, relative) -> {
+                        context.restic()
+                                .extractPath(backup.snapshot(), supplement, directory, relative);
+                        addLater(backup, following, request.timeMs(), directory);
+                    };
             String live =
-                    new FileRestore(supplement(backup), work.path())
-                            .mergePath(context.restic(), backup.snapshot(), source, path);
-            return "%s is restored, from backup %s, which began at %s"
-                    .formatted(live, backup.snapshot(), JobReport.time(backup.startedAtMs()));
+                    new FileRestore(supplement, work.path()).mergePath(source, path, producer);
+            return "%s is restored, from backup %s, which began at %s%s"
+                    .formatted(
+                            live,
+                            backup.snapshot(),
+                            JobReport.time(backup.startedAtMs()),
+                            completion(backup, following, request.timeMs()));
         }
     }
 
@@ -221,7 +256,7 @@ record Restoration(RunContext context) {
                 : Json.read(context.restic().readText(snapshot), Supplement.class);
     }
 
-    private String restoreFiles(Backup backup, Optional<GuardedDirectory> into, boolean keepsNewer)
+    private String restoreFiles(Backup backup, Optional<GuardedDirectory> into, Request request)
             throws IOException, InterruptedException {
         GuardedDirectory target =
                 into.isPresent()
@@ -229,10 +264,12 @@ record Restoration(RunContext context) {
                         : context.local().directory(context.job().settings().source());
         Supplement supplement = supplement(backup);
         try (ScratchDirectory work = context.scratch()) {
-            FileRestore restore = new FileRestore(supplement, work.path(), keepsNewer);
+            List<Backup> following = context.job().following(backup, request.timeMs());
+            FileRestore restore = new FileRestore(supplement, work.path(), request.keepsNewer());
             FileRestore.Producer producer =
                     directory -> {
                         String extracted = extract(backup, supplement, directory);
+                        addLater(backup, following, request.timeMs(), directory);
                         long startMs = SystemClock.nowMs();
                         context.task()
                                 .step(
@@ -248,9 +285,41 @@ record Restoration(RunContext context) {
                     into.isPresent()
                             ? restore.fill(target, producer)
                             : SpaceGuard.run(target.path(), () -> restore.merge(target, producer));
-            return "%s, from the backup that began at %s"
-                    .formatted(result, JobReport.time(backup.startedAtMs()));
+            return "%s, from the backup that began at %s%s"
+                    .formatted(
+                            result,
+                            JobReport.time(backup.startedAtMs()),
+                            completion(backup, following, request.timeMs()));
         }
+    }
+
+    /** Adds to the extracted files of a backup those of later backups that existed at a time. */
+    private void addLater(Backup backup, List<Backup> following, long timeMs, Path copy)
+            throws IOException, InterruptedException {
+        for (Backup each : following) {
+            context.task().step("adding files of backup " + each.snapshot());
+            LaterFiles later =
+                    new LaterFiles(backup.snapshot(), each.snapshot(), supplement(each), timeMs);
+            SpaceGuard.run(
+                    copy,
+                    () -> {
+                        later.addTo(context.restic(), copy);
+                        return "";
+                    });
+        }
+    }
+
+    /** Returns the end of a result, which says how far the files reach towards a time. */
+    private static String completion(Backup backup, List<Backup> following, long timeMs) {
+        long untilMs = (following.isEmpty() ? backup : following.getLast()).untilMs();
+        String added =
+                following.isEmpty()
+                        ? ""
+                        : ", with the files until %s of backup %s"
+                                .formatted(JobReport.time(timeMs), following.getLast().snapshot());
+        return untilMs < timeMs
+                ? "%s; no backup has the changes after %s".formatted(added, JobReport.time(untilMs))
+                : added;
     }
 
     private String extract(Backup backup, Supplement supplement, Path target)
@@ -264,13 +333,13 @@ record Restoration(RunContext context) {
                     context.restic().extract(backup.snapshot(), supplement, target);
                     return "";
                 });
-        try (Stream<Path> files = Files.walk(target)) {
-            return "%d file(s), %s"
-                    .formatted(
-                            files.filter(each ->
-                                            Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
-                                    .count(),
-                            Amounts.size(backup.sizeBytes()));
+        return "%d file(s), %s".formatted(countFiles(target), Amounts.size(backup.sizeBytes()));
+    }
+
+    private static long countFiles(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
+                    .count();
         }
     }
 

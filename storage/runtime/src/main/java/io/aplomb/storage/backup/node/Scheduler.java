@@ -1,8 +1,10 @@
 package io.aplomb.storage.backup.node;
 
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.time.Loop;
+import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
@@ -98,12 +100,39 @@ final class Scheduler {
         Catalog catalog =
                 local.store()
                         .commit(known -> {
-                            Catalog live = known.endAbandoned(this::isAbandoned, nowMs);
+                            Catalog live =
+                                    withChanges(
+                                            known.endAbandoned(this::isAbandoned, nowMs), nowMs);
                             return leads ? live.withAlerts(served, nowMs) : live;
                         });
         startDueRuns(catalog, nowMs);
         startChecks(catalog, nowMs);
         retainLogs(catalog);
+    }
+
+    /**
+     * Records which backups of the cluster lack a changed secret, or this machine's included file.
+     */
+    private Catalog withChanges(Catalog catalog, long nowMs) {
+        ClusterState state = local.node().state();
+        // A node of the previous release drops the fingerprints.
+        if (state.clusterVersion().number() < ClusterVersion.PROBLEM_KINDS) {
+            return catalog;
+        }
+        Catalog result = catalog;
+        for (Job job : catalog.jobs()) {
+            if (job.settings().source() instanceof Source.Cluster) {
+                long fileMs = ClusterArchive.includedFileChangedAtMs(job);
+                Predicate<Backup> isOutdated =
+                        last ->
+                                (fileMs > last.startedAtMs() && fileMs <= nowMs)
+                                        || !last.details()
+                                                .fingerprint()
+                                                .equals(ClusterArchive.fingerprint(state));
+                result = result.withJob(job.name(), known -> known.withChange(isOutdated, nowMs));
+            }
+        }
+        return result;
     }
 
     private boolean isAbandoned(Run run) {
@@ -176,7 +205,10 @@ final class Scheduler {
         return true;
     }
 
-    /** Reads the day's share of each repository, in which old backups may have been damaged. */
+    /**
+     * Reads the day's share of each repository, in which old backups may have been damaged, and
+     * tries a whole backup of each frequent job.
+     */
     private void startChecks(Catalog catalog, long nowMs) {
         if (ticks < FIRST_CHECK_TICKS
                 || !local.reader(new Source.Cluster()).equals(Optional.of(local.node().self()))) {
@@ -193,7 +225,19 @@ final class Scheduler {
                 tasks.start(
                         Request.of(Run.Kind.VERIFY, job.get().name()),
                         task -> new Repair(local, runs, task, job.get()).checkShare(share));
+                catalog.jobsOf(each.name()).forEach(this::startWholeTrial);
             }
+        }
+    }
+
+    private void startWholeTrial(Job job) {
+        if (job.settings().isFrequent() && !job.settings().imported()) {
+            job.lastVerified()
+                    .map(last -> new Request(Run.Kind.VERIFY, job.name(), last.snapshot(), 0, ""))
+                    .ifPresent(request ->
+                            tasks.start(
+                                    request,
+                                    task -> new RequestSteps(local, runs, task).perform(request)));
         }
     }
 
