@@ -77,6 +77,35 @@ public final class DatabaseImport {
         access.discardImport(login.set());
         Examined examined = examine(source);
         requireConsent(check(examined), consent);
+        DumpSummary loaded = stage(source, examined);
+        replace();
+        report.accept(
+                "Imported %s with %s into %s."
+                        .formatted(
+                                counted(loaded.tables().size(), "table"),
+                                counted(loaded.totalRows(), "row"),
+                                login.database()));
+    }
+
+    /**
+     * Loads an earlier state of the database beside the present one, for {@link #replace}. Unlike
+     * an import, it refuses to leave anything out, and keeps the present privileges of other roles.
+     */
+    public void stage(ImportSource.Copy copy)
+            throws CommandFailure, IOException, InterruptedException {
+        access.discardImport(login.set());
+        Examined examined = examine(copy);
+        if (!examined.summary().notes().isEmpty()) {
+            throw new IOException(
+                    "the database cannot be copied exactly: "
+                            + String.join(" ", examined.summary().notes()));
+        }
+        Map<String, String> _ = check(examined);
+        DumpSummary _ = stage(copy, examined);
+    }
+
+    private DumpSummary stage(ImportSource source, Examined examined)
+            throws IOException, InterruptedException {
         DumpSummary loaded;
         needsCleanup.set(true);
         try {
@@ -86,7 +115,11 @@ public final class DatabaseImport {
                             .formatted(login.server().node()));
             loaded = load(source, SqlClient.of(staging), examined.sqlBytes());
             compare(loaded, SqlClient.of(staging));
-            makeExtensionsVisible(loaded);
+            if (!(source instanceof ImportSource.Copy)) {
+                makeExtensionsVisible(loaded);
+            } else if (client instanceof PostgresqlClient postgresql) {
+                postgresql.copyPrivilegesTo(SqlClient.of(staging));
+            }
         } catch (CommandFailure | IOException failed) {
             cleanUp();
             throw new IOException(
@@ -98,13 +131,7 @@ public final class DatabaseImport {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        replace();
-        report.accept(
-                "Imported %s with %s into %s."
-                        .formatted(
-                                counted(loaded.tables().size(), "table"),
-                                counted(loaded.totalRows(), "row"),
-                                login.database()));
+        return loaded;
     }
 
     /**
@@ -161,6 +188,8 @@ public final class DatabaseImport {
             case ImportSource.DumpPath(Path path) -> DumpStream.of(path, client);
             case ImportSource.Server server ->
                     DumpStream.of((group, out) -> client.dump(server, true, group, out));
+            case ImportSource.Copy(Login copy) ->
+                    DumpStream.of((_, out) -> SqlClient.of(copy).dumpTo(out));
         };
     }
 
@@ -353,7 +382,8 @@ public final class DatabaseImport {
         }
     }
 
-    private void replace() throws IOException, InterruptedException {
+    /** Puts the staged data in the place of the present data. */
+    public void replace() throws IOException, InterruptedException {
         report.accept("Replacing the database %s.".formatted(login.database()));
         try {
             access.replaceByImport(login);

@@ -11,6 +11,9 @@ public sealed interface ImportSource {
     /** A file on this machine. */
     record DumpPath(Path path) implements ImportSource {}
 
+    /** The same database in a restored copy of its own server. */
+    record Copy(Login login) implements ImportSource {}
+
     /**
      * A database on another server.
      *

@@ -2,6 +2,7 @@ package io.aplomb.databases.client;
 
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.server.ImportTarget;
+import java.nio.file.Path;
 
 /**
  * The place of a database on one server, and the credentials for it. Immutable.
@@ -13,6 +14,7 @@ public record Login(String set, Server server, String database, String user, Str
     /**
      * A server of a replica set.
      *
+     * @param address a path for a Unix socket
      * @param epoch the epoch of the set when it was chosen
      */
     public record Server(String node, String address, int port, long epoch, Programs programs) {}
@@ -33,6 +35,18 @@ public record Login(String set, Server server, String database, String user, Str
     /** Returns the login for the staging database on the same server. */
     public Login forImport(ImportTarget.Loader loader) {
         return new Login(set, server, ImportTarget.STAGING, loader.user(), loader.password());
+    }
+
+    /** Returns the same login for a temporary server on this machine, which has only a socket. */
+    public Login atSocket(Path socket) {
+        Server copy =
+                new Server(
+                        server.node(),
+                        socket.toString(),
+                        engine().defaultPort(),
+                        server.epoch(),
+                        server.programs());
+        return new Login(set, copy, database, user, password);
     }
 
     /** Returns a text without the password. */

@@ -153,6 +153,10 @@ record MysqlClient(Login login) implements SqlClient {
 
     /** Returns the options of a login. The certificates of the members are self-signed. */
     private List<String> connection() {
+        if (login.server().address().startsWith("/")) {
+            return new ArrayList<>(
+                    List.of("--socket=" + login.server().address(), "--user=" + login.user()));
+        }
         List<String> options =
                 address(login.server().address(), login.server().port(), login.user());
         options.addAll(programs().requiredTls);

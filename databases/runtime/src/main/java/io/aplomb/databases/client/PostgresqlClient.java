@@ -1,5 +1,6 @@
 package io.aplomb.databases.client;
 
+import io.aplomb.base.BundledText;
 import io.aplomb.databases.dump.ServerVersion;
 import io.aplomb.databases.postgresql.ProgramDirectories;
 import java.io.IOException;
@@ -160,6 +161,20 @@ record PostgresqlClient(Login login) implements SqlClient {
                         .collect(Collectors.joining(", "));
         return ClientProcess.lines(load(), EXTEND_SEARCH_PATH.replace("{schemas}", names)).stream()
                 .findFirst();
+    }
+
+    /**
+     * Gives the objects of another database the privileges that their namesakes have in this one.
+     */
+    void copyPrivilegesTo(SqlClient other) throws IOException, InterruptedException {
+        List<String> statements =
+                ClientProcess.lines(
+                        load(), BundledText.of(PostgresqlClient.class, "privileges.sql"));
+        List<String> _ =
+                ClientProcess.lines(
+                        other.load(),
+                        "SET default_transaction_read_only = off;\n"
+                                + String.join("\n", statements));
     }
 
     @Override

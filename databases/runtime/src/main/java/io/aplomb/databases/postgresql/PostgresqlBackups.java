@@ -1,5 +1,6 @@
 package io.aplomb.databases.postgresql;
 
+import io.aplomb.api.admin.Counters;
 import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.databases.server.Account;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
  *
  * <p>Source: PostgreSQL manual, "Continuous Archiving and Point-in-Time Recovery".
  */
-public final class PostgresqlBackups implements BackupEngine {
+public final class PostgresqlBackups implements BackupEngine, BackupEngine.Sql {
     private static final Pattern WRONG_CHECKSUM =
             Pattern.compile("checksum (error occurred|verification fail)");
 
@@ -258,6 +259,7 @@ public final class PostgresqlBackups implements BackupEngine {
         }
         account.write(work.resolve("postgresql.conf"), "");
         account.write(work.resolve("pg_hba.conf"), "local all all trust\n");
+        account.write(work.resolve("pg_ident.conf"), "");
         account.write(data.resolve("recovery.signal"), "");
         account.run("rm", "-f", "--", data.resolve("standby.signal").toString());
         try (TemporaryServer server =
@@ -317,6 +319,42 @@ public final class PostgresqlBackups implements BackupEngine {
         };
     }
 
+    @Override
+    public Sql sql() {
+        return this;
+    }
+
+    @Override
+    public Copy serve(Path work, Path data) throws IOException, InterruptedException {
+        account.write(work.resolve("pg_hba.conf"), PostgresqlCopy.ACCESS_RULES);
+        account.write(work.resolve("pg_ident.conf"), PostgresqlCopy.userMap());
+        List<String> command = command(work, data, new Replay(List.of(), "", OptionalLong.empty()));
+        command.addAll(List.of("-c", "default_transaction_read_only=on"));
+        TemporaryServer server = new TemporaryServer(account, command, work);
+        try {
+            await(server, work).close();
+            return new PostgresqlCopy(server, work);
+        } catch (IOException | InterruptedException failed) {
+            server.close();
+            throw failed;
+        }
+    }
+
+    @Override
+    public Counters counters(List<String> databases) throws IOException {
+        return sequences().read(databases);
+    }
+
+    @Override
+    public int advance(Counters issued) throws IOException {
+        return sequences().advance(issued);
+    }
+
+    private Sequences sequences() {
+        return new Sequences(
+                (database, limit) -> instance.connect(Session.MONITOR, database, limit));
+    }
+
     /**
      * Gives a copy the default configuration if the set expects one in its data directory. The
      * original may have had Debian's, which is outside that directory and so not in the backup.
@@ -357,7 +395,7 @@ public final class PostgresqlBackups implements BackupEngine {
             throws IOException, InterruptedException {
         List<String> parameters = new ArrayList<>(ISOLATION);
         parameters.add("config_file=" + work.resolve("postgresql.conf"));
-        parameters.add("ident_file=" + work.resolve("postgresql.conf"));
+        parameters.add("ident_file=" + work.resolve("pg_ident.conf"));
         parameters.add("hba_file=" + work.resolve("pg_hba.conf"));
         parameters.add("unix_socket_directories=" + work);
         parameters.add("max_prepared_transactions=" + preparedTransactions(data));

@@ -4,11 +4,16 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The copy of an application's keys, with their times to live, and of its functions, from one
@@ -60,6 +65,29 @@ public record KeyTransfer(ValkeyConnection server) {
             // For RESTORE, 0 means no expiry.
             out.writeLong(ttlMs == NO_EXPIRY ? 0 : Math.max(1, ttlMs));
             server.copyReply(out);
+        }
+    }
+
+    /** Replaces the application's keys on another server by those of this one. */
+    void copyTo(ValkeyConnection target) throws IOException {
+        Pipe pipe = Pipe.open();
+        AtomicReference<IOException> cause = new AtomicReference<>();
+        Thread _ =
+                Thread.startVirtualThread(() -> {
+                    try (OutputStream out = Channels.newOutputStream(pipe.sink())) {
+                        try {
+                            send(out);
+                        } catch (IOException failed) {
+                            cause.set(failed);
+                        }
+                    } catch (IOException _) {
+                        // The descriptor is released all the same.
+                    }
+                });
+        try (InputStream in = Channels.newInputStream(pipe.source())) {
+            new KeyTransfer(target).receive(in);
+        } catch (EOFException incomplete) {
+            throw Objects.requireNonNullElse(cause.get(), incomplete);
         }
     }
 

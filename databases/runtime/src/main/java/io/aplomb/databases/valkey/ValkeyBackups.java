@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Backups of a Valkey or Redis server: snapshots in the RDB format, and no log. Thread-safe. */
-public final class ValkeyBackups implements BackupEngine {
+public final class ValkeyBackups implements BackupEngine, BackupEngine.Keys {
+    /** The time for a replica to receive a change of all keys, and for each reply. */
+    private static final Duration REPLICA_LIMIT = Duration.ofMinutes(1);
+
     private final Instance instance;
     private final Account account;
 
@@ -90,20 +93,7 @@ public final class ValkeyBackups implements BackupEngine {
     public Recovered recover(Path work, Path data, Replay replay)
             throws IOException, InterruptedException {
         Path socket = work.resolve("socket");
-        List<String> command =
-                List.of(
-                        instance.installation().server().toString(),
-                        "--port",
-                        "0",
-                        "--unixsocket",
-                        socket.toString(),
-                        "--unixsocketperm",
-                        "700",
-                        "--dir",
-                        data.toString(),
-                        "--databases",
-                        Integer.toString(ValkeyConnection.OWN_DATABASE + 1));
-        try (TemporaryServer server = new TemporaryServer(account, command, work)) {
+        try (TemporaryServer server = new TemporaryServer(account, command(socket, data), work)) {
             Heartbeat heartbeat =
                     server.await(
                             () -> {
@@ -125,6 +115,69 @@ public final class ValkeyBackups implements BackupEngine {
                             .filter(number -> info.fields().containsKey("db" + number))
                             .count();
             return new Recovered(databases, heartbeat.atMs());
+        }
+    }
+
+    private List<String> command(Path socket, Path data) {
+        return List.of(
+                instance.installation().server().toString(),
+                "--port",
+                "0",
+                "--unixsocket",
+                socket.toString(),
+                "--unixsocketperm",
+                "700",
+                "--dir",
+                data.toString(),
+                "--databases",
+                Integer.toString(ValkeyConnection.OWN_DATABASE + 1));
+    }
+
+    @Override
+    public Keys keys() {
+        return this;
+    }
+
+    @Override
+    public void clear() throws IOException {
+        try (ValkeyConnection primary = connectToPrimary()) {
+            new KeyTransfer(primary).clear();
+            awaitReplica(primary);
+        }
+    }
+
+    @Override
+    public void replace(Path work, Path data) throws IOException, InterruptedException {
+        Path socket = work.resolve("socket");
+        try (TemporaryServer server = new TemporaryServer(account, command(socket, data), work);
+                ValkeyConnection copy = server.await(() -> connectOnceLoaded(socket), _ -> false);
+                ValkeyConnection primary = connectToPrimary()) {
+            new KeyTransfer(copy).copyTo(primary);
+            awaitReplica(primary);
+        }
+    }
+
+    private static ValkeyConnection connectOnceLoaded(Path socket) throws IOException {
+        try (ValkeyConnection probe = connect(socket)) {
+            Heartbeat _ = Heartbeat.read(probe);
+        }
+        return connect(socket);
+    }
+
+    private ValkeyConnection connectToPrimary() throws IOException {
+        return ValkeyConnection.open(
+                instance.socket(),
+                Instance.ADMINISTRATOR,
+                instance.password(),
+                REPLICA_LIMIT.multipliedBy(2));
+    }
+
+    /** A failover would otherwise bring the former keys back. */
+    private void awaitReplica(ValkeyConnection primary) throws IOException {
+        long replicas = instance.info().number("connected_slaves");
+        if (replicas > 0
+                && primary.call("WAIT", replicas, REPLICA_LIMIT.toMillis()).equals(List.of("0"))) {
+            throw new IOException("no replica has received the change of the keys");
         }
     }
 

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 public final class LoopbackSet implements AutoCloseable {
     private final Path directory;
     private final List<DatabaseServer> servers = new ArrayList<>();
+    private final List<Environment> nodes = new ArrayList<>();
     private volatile ReplicaSet set;
     private final String groupKey;
 
@@ -101,6 +102,7 @@ public final class LoopbackSet implements AutoCloseable {
                                 : super.secret(secret);
                     }
                 };
+        nodes.add(node);
         servers.add(
                 switch (engine.protocol()) {
                     case POSTGRESQL -> PostgresqlServer.open(node);
@@ -144,6 +146,11 @@ public final class LoopbackSet implements AutoCloseable {
                 new Instance(node, Installation.find(node)).connect(Session.TIMEOUT)) {
             session.execute(statements);
         }
+    }
+
+    /** Returns the surroundings of n1. */
+    public Environment primaryNode() {
+        return nodes.getFirst();
     }
 
     public DatabaseServer primary() {

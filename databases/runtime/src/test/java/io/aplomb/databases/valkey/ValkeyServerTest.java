@@ -24,6 +24,7 @@ import io.aplomb.databases.server.Contents;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.PasswordChange;
+import io.aplomb.databases.server.RecoveredCopy;
 import io.aplomb.databases.server.ServerCheck;
 import io.aplomb.databases.verify.Comparisons;
 import io.aplomb.host.backup.BackupEngine;
@@ -542,6 +543,19 @@ final class ValkeyServerTest {
         }
 
         assertThat(first.probe(LIMIT, LIMIT)).isEqualTo(Health.UNRESPONSIVE);
+    }
+
+    @Test
+    void keys_areClearedAndReplacedOnThePrimaryAndTheReplica() throws Exception {
+        BackupEngine engine = ValkeyBackups.open(node("n1"));
+        Path work = RecoveredCopy.of(engine, directory.resolve("work")).work();
+
+        engine.keys().clear();
+        assertThat(call("n2", "DBSIZE")).containsExactly("0");
+
+        call("n1", "SET", "later", "yes");
+        engine.keys().replace(work, work.resolve("data"));
+        assertThat(call("n2", "KEYS", "*")).containsExactly("kept");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.aplomb.host.backup;
 
+import io.aplomb.api.admin.Counters;
 import io.aplomb.host.account.SystemAccount;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,60 @@ public interface BackupEngine {
          * Creates the table or replaces its rows, completely or not at all. It may change the copy.
          */
         void run(Path work, Path data) throws IOException, InterruptedException;
+    }
+
+    /** A running SQL server, whose counters can be read. */
+    interface Counted {
+        /** Returns the counters of some databases, or of all if the list is empty. */
+        Counters counters(List<String> databases) throws IOException;
+    }
+
+    /** A read-only SQL server without a network, on a recovered copy. Closing it kills it. */
+    interface Copy extends Counted, AutoCloseable {
+        /**
+         * Lets some owners of databases log in, and returns the socket as their client names it.
+         *
+         * @param passwords by user, in place of those that the copy has
+         */
+        Path admit(Map<String, String> passwords) throws IOException;
+
+        @Override
+        void close();
+    }
+
+    /** The operations of an engine with SQL. Its counters are those of the local primary. */
+    interface Sql extends Counted {
+        /**
+         * Starts a server on a recovered copy.
+         *
+         * @param work the work directory of the recovery. Every account must be able to pass
+         *     through it, and no other may be able to read the files in it
+         */
+        Copy serve(Path work, Path data) throws IOException, InterruptedException;
+
+        /** Advances the primary's counters that are behind these, and returns their number. */
+        int advance(Counters issued) throws IOException;
+    }
+
+    /**
+     * The operations of Valkey on the local primary. Each returns once a replica has the result.
+     */
+    interface Keys {
+        /** Deletes the application's keys. */
+        void clear() throws IOException;
+
+        /** Replaces the application's keys by those of a recovered copy. */
+        void replace(Path work, Path data) throws IOException, InterruptedException;
+    }
+
+    /** Returns the operations that need SQL, or fails. */
+    default Sql sql() throws IOException {
+        throw new IOException("Valkey has no SQL; to read a backup, restore it with --into");
+    }
+
+    /** Returns the operations that need Valkey, or fails. */
+    default Keys keys() throws IOException {
+        throw new IOException("this set does not run Valkey");
     }
 
     /** Returns the account under which the server runs. */

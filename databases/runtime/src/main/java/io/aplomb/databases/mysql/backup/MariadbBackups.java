@@ -188,6 +188,11 @@ public final class MariadbBackups implements BackupEngine {
     }
 
     @Override
+    public Sql sql() {
+        return new SqlOperations(installation, instance, RESTORED_OPTIONS);
+    }
+
+    @Override
     public String makeStandalone(Path data) {
         return RestoredServer.instructions(
                 new ScratchServer(installation, data),

@@ -207,6 +207,11 @@ public final class MysqlBackups implements BackupEngine {
     }
 
     @Override
+    public Sql sql() {
+        return new SqlOperations(installation, instance, restoredOptions());
+    }
+
+    @Override
     public String makeStandalone(Path data) {
         // The primary would refuse a dump that sets the GTIDs.
         return RestoredServer.instructions(
