@@ -35,6 +35,7 @@ import io.aplomb.lab.demo.DemoCommand;
 import io.aplomb.monitoring.report.AvailabilityCommand;
 import io.aplomb.monitoring.timeline.ProbeCommand;
 import io.aplomb.monitoring.timeline.TimelineCommand;
+import io.aplomb.platform.cli.BackupRestoreCommand;
 import io.aplomb.platform.cli.DataCommands;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformCommands;
@@ -52,6 +53,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -310,7 +312,12 @@ final class CommandLineProgram {
         if (command.equals("db") && DataCommands.handles(arguments)) {
             return new DataCommands(System.getenv(), out, err).run(arguments);
         }
-        return Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments);
+        OptionalInt restored =
+                command.equals("backup")
+                        ? new BackupRestoreCommand(System.getenv(), out, err).run(arguments)
+                        : OptionalInt.empty();
+        return restored.orElseGet(
+                () -> Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments));
     }
 
     private int execute(String name, Arguments command) throws UsageException {

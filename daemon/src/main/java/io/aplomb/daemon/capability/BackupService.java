@@ -15,6 +15,7 @@ import io.aplomb.storage.backup.node.BackupClient;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.CatalogStore;
 import io.aplomb.storage.backup.node.NodeContext;
+import io.aplomb.storage.backup.node.RestoreAdminClient;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -31,6 +32,8 @@ record BackupService(Backups backups, Databases databases, Path configuration)
         BackupTool tool = new DataTools(backups, programs, daemon).backupTool();
         BackupAdminClient.addHandlers(
                 new AdminHandlers<>(admin, caller -> tool.admin(daemon.calls().apply(caller))));
+        RestoreAdminClient.addHandlers(
+                new AdminHandlers<>(admin, caller -> tool.restores(daemon.calls().apply(caller))));
     }
 
     @Override

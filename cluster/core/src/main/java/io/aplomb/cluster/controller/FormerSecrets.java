@@ -2,6 +2,7 @@ package io.aplomb.cluster.controller;
 
 import io.aplomb.cluster.model.Element;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +85,28 @@ public record FormerSecrets(Map<String, String> copies) {
                 .filter(resource -> of(resource).copies.containsValue(copy))
                 .map(Element::id)
                 .toList();
+    }
+
+    /** Returns the resources of applications that refer to a secret. */
+    public static List<Element> applicationUsers(Element configuration, String secret) {
+        Set<String> users = SecretReferences.users(configuration, secret);
+        return resources(configuration)
+                .filter(each -> users.contains(each.id()) && meta(each, APPLICATION).isPresent())
+                .toList();
+    }
+
+    /**
+     * Returns the name of the newest value of a secret that an application has. That is the name of
+     * a copy until the rollout begins.
+     */
+    public static String nameInUse(Element configuration, String secret) {
+        List<String> names =
+                applicationUsers(configuration, secret).stream()
+                        .map(each -> of(each).nameOf(secret))
+                        .toList();
+        return names.contains(secret)
+                ? secret
+                : names.stream().max(Comparator.naturalOrder()).orElse(secret);
     }
 
     /** Returns the name for a copy that is made at a time, in milliseconds since the epoch. */

@@ -20,7 +20,7 @@ final class PlannedFailures {
 
     /** The commands that can disturb any process. */
     private static final Set<String> GENERAL =
-            Set.of("secret rotate", "machine replace", "rebuild");
+            Set.of("secret rotate", "machine replace", "rebuild", "restore");
 
     /** The rounds that are left for each failing process. */
     private final Map<String, Integer> excused = new HashMap<>();

@@ -575,9 +575,14 @@ public sealed interface PlatformOperation {
 
     /** Runs an application's release command. */
     record RunRelease(String machine, Task task) implements PlatformOperation {
+        /** Returns the key of an application's command. */
+        public static String key(String application) {
+            return "release:" + application;
+        }
+
         @Override
         public String key() {
-            return "release:" + task.application();
+            return key(task.application());
         }
 
         @Override

@@ -202,6 +202,21 @@ public sealed interface ClusterChange {
         }
     }
 
+    /** Stops some resources, and keeps them stopped. */
+    record Disable(List<String> ids) implements ClusterChange {
+        @Override
+        public List<List<String>> commands() {
+            return List.of(
+                    Stream.concat(Stream.of("resource", "disable", "--wait"), ids.stream())
+                            .toList());
+        }
+
+        @Override
+        public boolean isQuiet() {
+            return true;
+        }
+    }
+
     /** Forgets the failures of a resource. */
     record CleanUp(String id) implements ClusterChange {
         @Override

@@ -135,7 +135,7 @@ record RebuildSteps(Draft draft) {
                         || !Health.valkeys(observed.snapshot()).isEmpty()
                         || observed.hasVolume())) {
             draft.obstacles.add(
-                    "this cluster has a platform, a database or a volume, and a rebuild needs clean machines; to replace live data, use aplomb backup restore");
+                    "this cluster has a platform, a database or a volume, and a rebuild needs clean machines; to replace live data, use aplomb restore");
         }
         // An interrupted restore may have placed the primary's files.
         boolean restoring =
@@ -210,6 +210,21 @@ record RebuildSteps(Draft draft) {
                                             options)
                                     .definition());
                 });
+    }
+
+    /**
+     * Notes that a Valkey begins empty. Its snapshot is older than the rows, so the tasks in it may
+     * have run, and its sessions may have been ended.
+     */
+    void valkey(String set) {
+        point(set)
+                .ifPresent(point ->
+                        draft.notes.add(
+                                "%1$s begins empty, so that no task runs twice; to get its keys of %2$s: aplomb backup restore %1$s %3$s --confirm db:%1$s"
+                                        .formatted(
+                                                set,
+                                                JobReport.time(point.untilMs()),
+                                                point.backup().snapshot())));
     }
 
     /** Adds the restore of the shared files before the applications start, unless it is done. */

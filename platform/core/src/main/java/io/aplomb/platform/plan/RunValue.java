@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.plan.proto.RunProto;
+import io.aplomb.platform.restore.RestoreState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -98,6 +99,14 @@ public record RunValue<T>(
                     ClusterVersion.PROBLEM_KINDS,
                     FailedReleases::encode,
                     FailedReleases::decode);
+
+    /** The last restore of applications to an earlier moment. */
+    public static final RunValue<RestoreState> RESTORE =
+            new RunValue<>(
+                    "restore",
+                    ClusterVersion.PROBLEM_KINDS,
+                    RestoreCodec::encode,
+                    RestoreCodec::decode);
 
     /** The reader of a stored form. */
     public interface Decoder<T> {

@@ -26,7 +26,7 @@ record ValkeySteps(Draft draft) {
         // An interrupted setup is finished on the nodes with which it began.
         List<String> nodes = known.map(DataSteps::nodes).orElse(valkey.on());
         ReplicaSetSpec spec = spec(valkey, nodes);
-        new RebuildSteps(draft).database(spec);
+        new RebuildSteps(draft).valkey(valkey.set());
         draft.create(new PlatformOperation.CreateSet(spec, false), known.isPresent());
         SetSteps set = new SetSteps(draft, valkey.set());
         if (known.isPresent()) {

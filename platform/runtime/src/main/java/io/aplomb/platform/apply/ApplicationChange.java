@@ -5,6 +5,7 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
+import io.aplomb.platform.compile.PlatformOperation;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Platform;
@@ -53,11 +54,43 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         return application(lastRevision());
     }
 
+    /** Returns this site as the last file has it. */
+    static Platform site(Cluster cluster) throws IOException {
+        String self = cluster.snapshot().self();
+        return lastRevision(cluster)
+                .site(self)
+                .orElseThrow(() ->
+                        new IOException(
+                                "the last file that was applied lacks %s; run: aplomb apply"
+                                        .formatted(self)));
+    }
+
+    /** Returns the release command of the release in use, which a rollback may have chosen. */
+    Optional<PlatformOperation.RunRelease> releaseCommand() throws IOException {
+        Revision last = lastRevision();
+        Application wanted = application(last);
+        LocalFiles files = last.files();
+        Origin held = cluster.local().read(RunValue.HELD_RELEASES).origins().get(name);
+        if (held != null) {
+            wanted = wanted.returnedTo(earlier(held, last));
+            files = files.with(held.files());
+        }
+        return Desired.of(last.site(self()).orElseThrow().with(wanted), files)
+                .only(wanted, false)
+                .releases()
+                .stream()
+                .findFirst();
+    }
+
     private String self() throws IOException {
         return cluster.snapshot().self();
     }
 
     private Revision lastRevision() throws IOException {
+        return lastRevision(cluster);
+    }
+
+    private static Revision lastRevision(Cluster cluster) throws IOException {
         List<Revision> all = cluster.local().read(RunValue.REVISIONS).all();
         if (all.isEmpty()) {
             throw new IOException(

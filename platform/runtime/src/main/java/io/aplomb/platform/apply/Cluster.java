@@ -7,6 +7,7 @@ import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.backup.node.RestoreAdmin;
 import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
 import java.util.List;
@@ -75,6 +76,9 @@ public interface Cluster extends CommandSession {
 
     /** Returns the administration of the backups. */
     BackupAdmin backups();
+
+    /** Returns the steps of a restore. */
+    RestoreAdmin restores();
 
     /** Returns the administration of this site. */
     SiteAdmin sites();

@@ -24,6 +24,8 @@ import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.sites.node.SiteAdminClient;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.BackupAdminClient;
+import io.aplomb.storage.backup.node.RestoreAdmin;
+import io.aplomb.storage.backup.node.RestoreAdminClient;
 import io.aplomb.storage.volume.node.VolumeAdmin;
 import io.aplomb.storage.volume.node.VolumeAdminClient;
 import java.io.IOException;
@@ -170,6 +172,11 @@ public final class DaemonCluster implements Cluster {
     @Override
     public BackupAdmin backups() {
         return new BackupAdminClient(channel());
+    }
+
+    @Override
+    public RestoreAdmin restores() {
+        return new RestoreAdminClient(channel());
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.aplomb.platform.plan.Journal;
 import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.ItemSpec;
 import io.aplomb.storage.backup.JobSpec;
+import io.aplomb.storage.backup.Moment;
 import io.aplomb.storage.backup.RestoreSpec;
 import java.io.IOException;
 import java.time.Duration;
@@ -98,7 +99,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                     cluster.machine(it.machine()).createFile(it.path());
             case PlatformOperation.ScheduleJob it -> schedule(it);
             case PlatformOperation.Restore it -> {
-                return restore(it.spec());
+                return restore(it.spec(), it.targetMs());
             }
             case PlatformOperation.EndRebuild it ->
                     cluster.backups().takeOver(it.destination(), it.jobs().toArray(JobSpec[]::new));
@@ -117,7 +118,7 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
     }
 
     /** The backup job of a replica set has the name of that set. */
-    private Outcome restore(RestoreSpec spec)
+    private Outcome restore(RestoreSpec spec, long targetMs)
             throws CommandFailure, IOException, InterruptedException {
         if (spec.job().equals(DataOperations.FILES_JOB)) {
             // A recovery site may have made the backup from a plain directory.
@@ -127,7 +128,8 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
                             new io.aplomb.storage.backup.Source.SharedVolume(SharedFiles.VOLUME)
                                     .label());
         }
-        cluster.backups().restore(spec);
+        cluster.backups()
+                .restore(spec.job().equals(DataOperations.STATE_JOB) ? spec.at(targetMs) : spec);
         if (spec.definition().isEmpty()) {
             return Outcome.of(true);
         }
@@ -137,6 +139,12 @@ record OperationRunner(Cluster cluster, List<String> overwrite, Consumer<String>
         if (!outcome.isConflict()) {
             // A password may have changed between the backups of the secrets and of the data.
             cluster.databases().resetPasswords(spec.job());
+            Optional<Moment> last =
+                    Optional.of(Moment.at(spec.job(), 0)).filter(_ -> targetMs != 0);
+            cluster.restores()
+                    .advance(
+                            spec.job(),
+                            new LostNumbers(cluster.restores(), progress).estimate(last));
         }
         return outcome;
     }

@@ -6,12 +6,14 @@ import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.LockHolder;
 import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.restore.RestoreState;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
@@ -27,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class RunLock implements AutoCloseable {
     /** The time for which a holder that has died keeps the lock. It outlasts an election. */
     static final Duration LEASE = Duration.ofSeconds(15);
+
+    /** An interrupted restore may need a lost machine back. */
+    private static final Set<String> DURING_A_RESTORE = Set.of("restore", "machine replace");
 
     private static final Duration RENEWAL = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(RunLock.class);
@@ -97,6 +102,11 @@ public final class RunLock implements AutoCloseable {
                             .formatted(
                                     JobReport.time(maintenance.get().startMs()),
                                     maintenance.get().machine()));
+        }
+        if (!DURING_A_RESTORE.contains(own.command())
+                && send(machines, machine -> machine.read(RunValue.RESTORE)).isUnfinished()) {
+            release(machines);
+            throw CallFailedException.refused(RestoreState.UNFINISHED);
         }
         if (sites.isEmpty()) {
             Runtime.getRuntime().addShutdownHook(atExit);

@@ -38,6 +38,13 @@ record AppMaintenance(Cluster cluster, PrintStream out) {
         }
     }
 
+    /** Returns the page that is shown unless the administrator names one. */
+    static byte[] defaultPage() throws IOException {
+        try (InputStream page = open("")) {
+            return page.readAllBytes();
+        }
+    }
+
     private static InputStream open(String name) throws IOException {
         if (name.isEmpty()) {
             return Objects.requireNonNull(

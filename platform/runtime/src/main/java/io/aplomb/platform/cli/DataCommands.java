@@ -1,10 +1,12 @@
 package io.aplomb.platform.cli;
 
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.base.command.UsageException;
 import io.aplomb.cluster.cli.Subcommands;
 import io.aplomb.databases.cli.DatabaseTool;
 import io.aplomb.databases.client.Client;
+import io.aplomb.databases.client.ClientCommand;
 import io.aplomb.databases.client.DatabaseAccess;
 import io.aplomb.databases.client.DatabaseImport;
 import io.aplomb.databases.client.ImportSource;
@@ -16,12 +18,17 @@ import io.aplomb.host.process.TerminalRelay;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Terminal;
+import io.aplomb.platform.restore.RestorePlan;
+import io.aplomb.storage.backup.JobReport;
+import io.aplomb.storage.backup.Moment;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The subcommands of {@code aplomb db} that run a client program. Unlike the others, they run
@@ -31,6 +38,7 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
     static final String DUMP = "dump";
     static final String IMPORT = "import";
 
+    private static final String AT = "--at";
     private static final String DATABASE = "--database";
     private static final String PASSWORD_SECRET = "--password-secret";
 
@@ -69,7 +77,7 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
             return switch (command.name()) {
                 case DUMP -> dump(cluster.databaseAccess(), command);
                 case IMPORT -> importData(cluster, command);
-                default -> shell(cluster.databaseAccess(), command, line);
+                default -> shell(cluster, command, line);
             };
         } catch (CommandFailure failed) {
             failed.lines().forEach(err::println);
@@ -99,18 +107,44 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
                 names.isEmpty() ? "" : names.getFirst(), command.value(DATABASE, ""), use);
     }
 
-    private int shell(DatabaseAccess access, Arguments command, List<String> line)
+    private int shell(DaemonCluster cluster, Arguments command, List<String> line)
             throws CommandFailure, IOException, InterruptedException {
         List<String> arguments =
                 line.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
-        boolean readOnly = command.has("--read-only");
+        long timeMs = RestoreCommand.time(command, AT);
+        boolean readOnly = command.has("--read-only") || command.has(AT);
         Login login =
                 login(
-                        access,
+                        cluster.databaseAccess(),
                         command,
                         arguments.size(),
                         readOnly ? DatabaseAccess.Use.READ_ONLY : DatabaseAccess.Use.WRITE);
-        ProcessBuilder builder = Client.of(login).shell(readOnly, arguments).builder();
+        if (!command.has(AT)) {
+            return runClient(Client.of(login).shell(readOnly, arguments));
+        }
+        Moment moment = cluster.restores().find(Moment.at(backupJob(cluster, login.set()), timeMs));
+        if (moment.timeMs() < timeMs
+                && !command.list(Arguments.CONFIRM).contains(RestorePlan.EARLIER)) {
+            throw new IOException(
+                    "the backups have nothing between %s and %s\n  to open the earlier time, add: --confirm earlier"
+                            .formatted(JobReport.time(moment.timeMs()), JobReport.time(timeMs)));
+        }
+        try (DatabaseCopy copy = new DatabaseCopy(cluster.restores(), moment, List.of(login))) {
+            return runClient(Client.of(copy.login(login)).shell(true, arguments));
+        }
+    }
+
+    private static String backupJob(DaemonCluster cluster, String set) throws IOException {
+        return Stream.ofNullable(cluster.snapshot().cluster())
+                .flatMap(overview -> overview.backups().stream())
+                .filter(job -> job.source().equals("db:" + set))
+                .map(BackupStatus::name)
+                .min(Comparator.comparing(name -> !name.equals(set)))
+                .orElseThrow(() -> new IOException("the set '%s' has no backups".formatted(set)));
+    }
+
+    private int runClient(ClientCommand program) throws IOException, InterruptedException {
+        ProcessBuilder builder = program.builder();
         builder.environment().put("TERM", environment.getOrDefault("TERM", "dumb"));
         Process client = Terminal.start(builder);
         Runtime.getRuntime()

@@ -78,6 +78,10 @@ public record PlatformCommands(
                 case "machine" -> apply(source(command), command, Set.copyOf(command.operands()));
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
+                case "restore" -> {
+                    new RestoreCommand(environment, out).run(command);
+                    yield OK;
+                }
                 default -> drill(command);
             };
         } catch (OtherSite.StandbyException standby) {

@@ -18,7 +18,16 @@ import java.util.Set;
 public final class PlatformSpec {
     /** The names of the commands. */
     public static final List<String> NAMES =
-            List.of("init", "plan", "apply", "drill", "app", "machine", "maintain", "rebuild");
+            List.of(
+                    "init",
+                    "plan",
+                    "apply",
+                    "drill",
+                    "app",
+                    "machine",
+                    "maintain",
+                    "restore",
+                    "rebuild");
 
     /** The internal option that tells a drill inside a lab where the lab's sockets are. */
     public static final String LAB_DIRECTORY = "--lab-directory";

@@ -147,7 +147,9 @@ public enum Target {
      */
     private static List<String> preferred(Invocation invocation, Platform site) {
         List<String> arguments = invocation.arguments();
-        if (invocation.command().equals("db") && DataCommands.handles(arguments)) {
+        if (invocation.command().equals("restore")) {
+            return site.database().map(Database::on).orElse(List.of());
+        } else if (invocation.command().equals("db") && DataCommands.handles(arguments)) {
             List<String> ofDatabase = site.database().map(Database::on).orElse(List.of());
             return site.valkeys().stream()
                     .filter(each -> arguments.contains(each.set()) || ofDatabase.isEmpty())

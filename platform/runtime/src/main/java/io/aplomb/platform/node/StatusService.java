@@ -19,6 +19,7 @@ import io.aplomb.platform.plan.ApplicationOverview;
 import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.restore.RestoreState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -132,17 +133,24 @@ public final class StatusService implements DaemonService {
         var _ = node.subscribeState(state -> listen(node, state, daemon));
     }
 
-    /** The applications can serve before the shared files are restored. One node reports that. */
+    /** One node reports a rebuild or a restore that has not ended. */
     @Override
     public List<String> problems() {
         ClusterNode node = running;
-        if (node == null
-                || !node.self().equals(node.state().leader())
-                || !Rebuild.isUnfinished(PlatformService.journal(node.state()))) {
+        if (node == null || !node.self().equals(node.state().leader())) {
             return List.of();
         }
-        return List.of(
-                "the rebuild has not ended, so shared files may be missing, and no backup is made; if it is not running, repeat: aplomb rebuild");
+        if (Rebuild.isUnfinished(PlatformService.journal(node.state()))) {
+            return List.of(
+                    "the rebuild has not ended, so shared files may be missing, and no backup is made; if it is not running, repeat: aplomb rebuild");
+        }
+        try {
+            return JournalStore.read(node.state(), RunValue.RESTORE).isUnfinished()
+                    ? List.of(RestoreState.UNFINISHED)
+                    : List.of();
+        } catch (IOException unknown) {
+            return List.of("cannot read the state of the last restore: " + unknown.getMessage());
+        }
     }
 
     /** Opens the port once a platform has been applied. Each commit repeats a failed attempt. */

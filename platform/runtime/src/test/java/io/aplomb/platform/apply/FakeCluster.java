@@ -47,6 +47,7 @@ import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.SiteVersion;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
+import io.aplomb.storage.backup.node.RestoreAdmin;
 import io.aplomb.storage.volume.node.VolumeAdmin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,6 +90,7 @@ final class FakeCluster implements Cluster {
     final List<String> log = new ArrayList<>();
 
     final FakeData data = new FakeData(this);
+    final FakeRestores restores = new FakeRestores(this);
     final FakeApplications applications = new FakeApplications();
     final FakeNetwork network = new FakeNetwork();
     Journal journal = Journal.EMPTY;
@@ -155,6 +157,9 @@ final class FakeCluster implements Cluster {
 
     /** Whether a change may make requests fail, as some that need a confirmation do. */
     boolean allowsOutages;
+
+    /** Whether the status shows a disabled or unmanaged resource as stopped. */
+    boolean stopsDisabled;
 
     long pauseMs = 10_000;
 
@@ -474,7 +479,8 @@ final class FakeCluster implements Cluster {
         return started(id, mayRun(id, machine) ? machine : "");
     }
 
-    private static ResourceStatus started(String id, String machine) {
+    private ResourceStatus started(String id, String place) {
+        String machine = stopsDisabled && Definition.isHeld(cib, id) ? "" : place;
         return new ResourceStatus(
                 id,
                 "",
@@ -603,6 +609,8 @@ final class FakeCluster implements Cluster {
             case ClusterChange.Push it ->
                     push(parse(CibWriter.write(it.before())), parse(CibWriter.write(it.after())));
             case ClusterChange.Delete it -> delete(it);
+            case ClusterChange.Disable it ->
+                    it.ids().forEach(id -> pcs(List.of("resource", "disable", id)));
             case ClusterChange.SetTiming _,
                     ClusterChange.Enable _,
                     ClusterChange.Ban _,
@@ -680,6 +688,11 @@ final class FakeCluster implements Cluster {
     @Override
     public BackupAdmin backups() {
         return data.backupAdmin;
+    }
+
+    @Override
+    public RestoreAdmin restores() {
+        return restores;
     }
 
     @Override

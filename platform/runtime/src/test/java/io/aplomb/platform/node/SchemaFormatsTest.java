@@ -51,6 +51,7 @@ class SchemaFormatsTest {
                     entry("RunValue.JOURNAL", "platform.Journal"),
                     entry("RunValue.LAST_REBUILD", "platform.LastRebuild"),
                     entry("RunValue.LOCK", "platform.Run"),
+                    entry("RunValue.RESTORE", "platform.RestoreState"),
                     entry("RunValue.REVISIONS", "platform.Revisions"),
                     entry("RunValue.ROLLBACK", "platform.Rollback"),
                     entry("RunValue.SITE_VERSION", "platform.SiteVersion"),

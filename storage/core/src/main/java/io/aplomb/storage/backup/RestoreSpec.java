@@ -22,6 +22,11 @@ public record RestoreSpec(
         this(job, backup, timeMs, definition, false);
     }
 
+    /** Returns a copy with another time. For a cluster, that selects the values of the secrets. */
+    public RestoreSpec at(long targetMs) {
+        return new RestoreSpec(job, backup, targetMs, definition, keepsNewer);
+    }
+
     /** Returns a copy for a source in which applications may be writing. */
     public RestoreSpec keepingNewer() {
         return new RestoreSpec(job, backup, timeMs, definition, true);

@@ -1,6 +1,7 @@
 package io.aplomb.storage.restic;
 
 import io.aplomb.base.BundledText;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.FileNodes;
 import io.aplomb.storage.program.RawNames;
@@ -126,7 +127,20 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
             throw new IOException(
                     "there is no directory %s; restore that path instead".formatted(parent));
         }
-        Path relative = source.path().relativize(live);
+        Path saved = extract(source.path().relativize(live), producer);
+        // The saved attributes of the source do not apply to the parent.
+        return new FileRestore(new Supplement("", 0, supplement.entries()), work)
+                .merge(
+                        target,
+                        directory -> {
+                            Files.move(saved, directory.resolve(saved.getFileName()));
+                            return live.toString();
+                        });
+    }
+
+    /** Produces one path of a snapshot, and returns its place in the work directory. */
+    private Path extract(Path relative, PathProducer producer)
+            throws IOException, InterruptedException {
         Path extracted = Files.createDirectory(work.resolve("extracted")).toRealPath();
         FileNodes.removeDefaultAcl(RawNames.bytes(extracted));
         SpaceGuard.run(
@@ -141,14 +155,36 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
                 || !savedParent.toRealPath().equals(savedParent)) {
             throw new IOException("the backup does not have " + relative);
         }
-        // The saved attributes of the source do not apply to the parent.
-        return new FileRestore(new Supplement("", 0, supplement.entries()), work)
-                .merge(
-                        target,
-                        directory -> {
-                            Files.move(saved, directory.resolve(saved.getFileName()));
-                            return live.toString();
-                        });
+        return saved;
+    }
+
+    /**
+     * Makes the entries of a directory equal to those in a snapshot. It writes only the files whose
+     * contents differ, and deletes those that the snapshot lacks.
+     *
+     * @param source the live directory of which the snapshot was made
+     * @param live that directory, or one below it
+     */
+    public void replace(GuardedDirectory source, Path live, PathProducer producer)
+            throws IOException, InterruptedException {
+        GuardedDirectory target = GuardedDirectory.of(live);
+        if (!target.path().startsWith(source.path())) {
+            throw new IOException("%s is not below %s".formatted(live, source.path()));
+        }
+        Path saved = extract(source.path().relativize(target.path()), producer);
+        if (!Files.isDirectory(saved, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException("the backup has no directory " + live);
+        }
+        Producer entries =
+                directory -> {
+                    for (Path entry : SystemAccount.current().list(saved)) {
+                        Files.move(entry, directory.resolve(entry.getFileName()));
+                    }
+                    return "";
+                };
+        String _ =
+                new FileRestore(new Supplement("", 0, supplement.entries()), work)
+                        .place(target, entries, List.of("--delete", "--checksum", "--force"));
     }
 
     /**
@@ -156,6 +192,11 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
      * produced. Its other files stay.
      */
     public String merge(GuardedDirectory target, Producer producer)
+            throws IOException, InterruptedException {
+        return place(target, producer, keepsNewer ? List.of("--update") : List.of());
+    }
+
+    private String place(GuardedDirectory target, Producer producer, List<String> options)
             throws IOException, InterruptedException {
         String rsync = SystemPrograms.find("rsync", "rsync").toString();
         Path copy = Files.createDirectory(work.resolve("data"));
@@ -176,11 +217,9 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
                                 copy.toString(),
                                 live.toString(),
                                 rsync));
+        command.addAll(options);
         if (supplement.holesBytes() > 0) {
             command.add("--sparse");
-        }
-        if (keepsNewer) {
-            command.add("--update");
         }
         SystemPrograms.run(prefix, command.toArray(String[]::new));
         supplement.applyTop(prefix, live, work);

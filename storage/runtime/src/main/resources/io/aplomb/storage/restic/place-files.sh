@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Copies the entries of a private directory over those of a live one: place-files.sh SOURCE TARGET RSYNC [OPTION...]
+# Copies the entries of a private directory over those of a live one: place-files.sh SOURCE TARGET RSYNC [--delete] [OPTION...]
+# With --delete, it first removes the entries that SOURCE lacks. The options are those of rsync.
 #
 # Each operation on a shared volume waits for several servers, and a rename costs as much as a creation. The files that the
 # target lacks are therefore written in parallel into a private directory on its file system, from which whole directories are
@@ -62,6 +63,11 @@ stage() {
     in_parallel copy <"$source.missing" &&
     copy_listed $private/new <"$source.directories"
 }
+
+if [ "${1:-}" = --delete ]; then
+  shift
+  "$rsync" -rlDx --delete --existing --ignore-existing --exclude="/${temporary##*/}" "$source/" "${temporary%/*}/"
+fi
 
 cd "$source"
 find . -mindepth 1 -maxdepth 1 -print0 >"$source.top"

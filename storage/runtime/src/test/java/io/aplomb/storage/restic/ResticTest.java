@@ -192,6 +192,35 @@ class ResticTest {
     }
 
     @Test
+    void replacement_writesWhatDiffers_andDeletesTheLaterFilesOfOneDirectory() throws Exception {
+        sh(
+                """
+                mkdir -p source/web/kept source/other; cd source/web
+                echo saved | tee same edited deleted kept/file now-a-directory ../other/file; ln -s same link
+                """);
+        String snapshot = store();
+        sh(
+                """
+                cp -a source live; cd live/web; rm deleted now-a-directory; mkdir -p now-a-directory/x later/y
+                echo other | tee edited added kept/added ../other/file ../other/added; touch -r ../../source/web/edited edited
+                """);
+        String inode = sh("stat -c %i live/web/same");
+
+        new FileRestore(Supplement.NONE, work())
+                .replace(
+                        guarded("live"),
+                        directory.resolve("live/web"),
+                        (target, path) ->
+                                restic.extractPath(snapshot, Supplement.NONE, target, path));
+
+        assertThat(sh("diff -rq --no-dereference source live || true").lines())
+                .containsExactly(
+                        "Only in live/other: added",
+                        "Files source/other/file and live/other/file differ");
+        assertThat(sh("stat -c %i live/web/same")).isEqualTo(inode);
+    }
+
+    @Test
     void restore_overRootsLinkToADirectory_replacesTheLink() throws Exception {
         sh("mkdir -p live elsewhere; ln -s ../elsewhere live/uploads");
 

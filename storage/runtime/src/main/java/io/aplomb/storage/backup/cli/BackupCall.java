@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.cli;
 
+import io.aplomb.api.event.EventKind;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.cli.CommandCall;
 import io.aplomb.cluster.cli.ResourceSetup;
@@ -8,6 +9,8 @@ import io.aplomb.host.command.CommandFailure;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.Moment;
+import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.NodeContext;
 import io.aplomb.storage.backup.node.Request;
@@ -15,6 +18,7 @@ import io.aplomb.storage.backup.node.TaskStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** One run of a subcommand of {@code aplomb backup}. Not thread-safe. */
@@ -93,6 +97,30 @@ record BackupCall(
     String copier(Job job) throws CommandFailure {
         String reader = reader(job.settings().source());
         return local.copier(job).orElse(reader);
+    }
+
+    /** Archives the log of a job's database, if a moment may lie after its last regular copy. */
+    void archiveUpTo(Job job, Moment moment) throws IOException {
+        Optional<String> primary = local.reader(job.settings().source());
+        if (moment.backup().isEmpty()
+                && (moment.timeMs() == 0 || moment.timeMs() >= job.archive().untilMs())
+                && job.settings().archivesLog()
+                && primary.isPresent()) {
+            try {
+                perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
+            } catch (CommandFailure failed) {
+                progress("Warning: the latest log is not archived: " + failed.reason());
+            }
+        }
+    }
+
+    /** Like {@link #await}, for a restore, which it then records in the event journal. */
+    String restored(Job job, String node, String task) throws CommandFailure, IOException {
+        String result = await(node, task);
+        local.node()
+                .eventSink()
+                .emit(EventKind.BACKUP_RESTORED, job.name(), result.lines().findFirst().orElse(""));
+        return result;
     }
 
     /** Has a node carry out a request, and returns the result. */

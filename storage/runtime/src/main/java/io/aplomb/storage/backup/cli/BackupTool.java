@@ -17,6 +17,7 @@ import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.Request;
+import io.aplomb.storage.backup.node.RestoreAdminClient;
 import java.io.IOException;
 import java.util.List;
 
@@ -101,6 +102,12 @@ public final class BackupTool implements Tool {
     /** Returns the administration that reports to the caller. */
     public BackupAdmin admin(ToolCall call) throws CommandFailure, InterruptedException {
         return new LocalBackupAdmin(context(call, Arguments.NONE));
+    }
+
+    /** Returns the steps of a restore, which report to the caller. */
+    public RestoreAdminClient.Local restores(ToolCall call)
+            throws CommandFailure, InterruptedException {
+        return new LocalRestoreAdmin(context(call, Arguments.NONE));
     }
 
     private BackupCall context(ToolCall call, Arguments arguments)

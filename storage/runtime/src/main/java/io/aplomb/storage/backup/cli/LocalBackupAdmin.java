@@ -16,6 +16,7 @@ import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.Request;
+import io.aplomb.storage.backup.node.SecretHistory;
 import io.aplomb.storage.backup.node.TaskStatus;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Repository;
@@ -323,9 +324,7 @@ record LocalBackupAdmin(BackupCall call) implements BackupAdmin {
         Source source = job.settings().source();
         switch (source) {
             case Source.Cluster _ ->
-                    call.local()
-                            .restoreSecrets(
-                                    call.destination(job.settings().destination()), spec.backup());
+                    new SecretHistory(call.local(), job).addMissing(spec.backup(), spec.timeMs());
             case Source.Database(String set) ->
                     restoreDatabase(ReplicaSetSpec.of(set, spec.definition()), request);
             case Source.SharedVolume _, Source.Directory _ ->

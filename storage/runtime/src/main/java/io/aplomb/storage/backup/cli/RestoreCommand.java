@@ -1,20 +1,15 @@
 package io.aplomb.storage.backup.cli;
 
-import io.aplomb.api.admin.ReplicaSetSpec;
-import io.aplomb.api.event.EventKind;
 import io.aplomb.base.command.Arguments;
-import io.aplomb.cluster.cli.ResourceSetup;
-import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobReport;
-import io.aplomb.storage.backup.Run;
+import io.aplomb.storage.backup.Moment;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.backup.node.Request;
-import io.aplomb.storage.volume.node.VolumeResources;
+import io.aplomb.storage.backup.node.RestoreAdmin;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** The subcommand {@code restore}. Not thread-safe. */
@@ -22,7 +17,6 @@ final class RestoreCommand {
     private static final String NODES = "--machines";
     private static final String PATH = "--path";
     private static final String TABLE = "--table";
-    private static final String PASSWORD_SECRET = "password-secret";
 
     private final BackupCall call;
 
@@ -85,8 +79,12 @@ final class RestoreCommand {
                     "  to go on, add: --confirm " + source.label(),
                     "  to restore beside it, add: --into MACHINE:DIRECTORY");
         }
-        if (source instanceof Source.Database(String set) && !call.arguments().has(TABLE)) {
-            return call.finish(replaceDatabase(set));
+        if (source instanceof Source.Database && !call.arguments().has(TABLE)) {
+            Moment moment = new Moment(job.name(), call.operand(1), timeMs);
+            ServerRestore server = new ServerRestore(call, job);
+            RestoreAdmin.Staged staged = server.stage(moment, call.list(NODES));
+            server.install(staged, call.list(NODES));
+            return call.finish(staged.description());
         }
         if (call.arguments().has(NODES)) {
             throw CommandFailure.because("--machines applies only to a database");
@@ -119,121 +117,8 @@ final class RestoreCommand {
     }
 
     private String restore(String node, String directory) throws CommandFailure, IOException {
-        // The time to restore may lie after the last regular copy of the log.
-        if (call.operand(1).isEmpty() && (timeMs == 0 || timeMs >= job.archive().untilMs())) {
-            archiveLatest();
-        }
-        Request request =
-                new Request(Run.Kind.RESTORE, job.name(), call.operand(1), timeMs, directory);
-        String result = call.await(node, start(node, request));
-        call.local()
-                .node()
-                .eventSink()
-                .emit(EventKind.BACKUP_RESTORED, job.name(), result.lines().findFirst().orElse(""));
-        return result;
-    }
-
-    private void archiveLatest() throws IOException {
-        Optional<String> primary = call.local().reader(source);
-        if (job.settings().archivesLog() && primary.isPresent()) {
-            try {
-                call.perform(primary.get(), Request.of(Run.Kind.ARCHIVE, job.name()));
-            } catch (CommandFailure failed) {
-                call.progress("Warning: the latest log is not archived: " + failed.reason());
-            }
-        }
-    }
-
-    /**
-     * Replaces the data of a replica set by the restored copy. The set keeps serving until the
-     * restored copy has been started and queried.
-     */
-    private String replaceDatabase(String set)
-            throws CommandFailure, IOException, InterruptedException {
-        if (call.siteRole(source) != DatabaseCatalog.SiteRole.NONE) {
-            throw CommandFailure.because(
-                    "%s is replicated between two sites".formatted(set),
-                    "  first run at both: aplomb site remove database " + set,
-                    "  then restore it at the active site, and add it again");
-        }
-        ReplicaSetSpec spec = spec(set);
-        List<String> nodes = spec.nodes();
-        ResourceSetup resources = call.resources();
-        resources.requireOnline(nodes);
-        Optional<String> secret = Optional.ofNullable(spec.options().get(PASSWORD_SECRET));
-        if (secret.isPresent()
-                && !call.local().node().state().secrets().containsKey(secret.get())) {
-            throw CommandFailure.because(
-                    "the set needs the secret " + secret.get(),
-                    "  restore the backup of the cluster first, or: aplomb secret set "
-                            + secret.get());
-        }
-        String primary = call.local().reader(source).orElse(nodes.getFirst());
-        String result = restore(primary, "");
-        if (new VolumeResources(call.local().node().state()).hasId(set + "-clone")) {
-            if (!job.settings().imported()) {
-                archiveLatest(); // so that another restore can undo this one
-            }
-            call.progress("stopping " + set);
-            resources.run("resource", "disable", set + "-clone", "--wait");
-        }
-        for (String node : nodes) {
-            call.local().peers().stopDatabase(node, job.name());
-        }
-        // The log of the restored data does not continue the archived one.
-        call.commit(catalog -> catalog.restartArchives(source));
-        replaceData(nodes, primary);
-        // After an interruption, the administrator can finish the restore with this command.
-        call.progress(
-                "running: aplomb db create %s --replace --primary=%s %s"
-                        .formatted(
-                                set,
-                                primary,
-                                String.join(
-                                                " ",
-                                                spec.definition().stream()
-                                                        .filter(option ->
-                                                                !option.startsWith("--parameter."))
-                                                        .toList())
-                                        .replace("--nodes=", "--machines=")));
-        call.sets().restore(call, spec.on(nodes, primary));
-        if (job.settings().imported()) {
-            call.progress(
-                    "The job is imported, so %s is not being backed up. If the other cluster is gone for good: aplomb backup adopt %s"
-                            .formatted(set, job.name()));
-        }
-        return result;
-    }
-
-    private void replaceData(List<String> nodes, String primary)
-            throws CommandFailure, IOException {
-        for (String node : nodes) {
-            String kept =
-                    call.await(
-                            node,
-                            call.local()
-                                    .peers()
-                                    .replaceData(node, job.name(), node.equals(primary)));
-            if (!kept.isEmpty()) {
-                call.progress("the replaced data is kept in %s:%s".formatted(node, kept));
-            }
-        }
-    }
-
-    private ReplicaSetSpec spec(String set) throws CommandFailure {
-        Optional<List<String>> live =
-                call.local().databases().find(set).map(DatabaseCatalog.Description::definition);
-        List<String> nodes = call.list(NODES);
-        if (!nodes.isEmpty()
-                && new VolumeResources(call.local().node().state()).hasId(set + "-clone")) {
-            throw CommandFailure.because(
-                    "--machines applies only if the resource does not exist; to delete it: aplomb resource delete %s-clone"
-                            .formatted(set));
-        }
-        if (job.definition().isEmpty()) {
-            throw CommandFailure.because("there is no backup");
-        }
-        ReplicaSetSpec spec = ReplicaSetSpec.of(set, live.orElse(job.definition()));
-        return nodes.isEmpty() ? spec : spec.on(nodes, nodes.getFirst());
+        Moment moment = new Moment(job.name(), call.operand(1), timeMs);
+        call.archiveUpTo(job, moment);
+        return call.restored(job, node, start(node, Request.restore(moment, directory)));
     }
 }

@@ -6,6 +6,7 @@ import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
@@ -35,6 +36,7 @@ public final class Backups implements AutoCloseable {
 
     private final Runs runs = new Runs();
     private final Tasks tasks = new Tasks();
+    private final RestoreTasks restores = new RestoreTasks(this, runs, tasks);
     private volatile @Nullable NodeContext local;
     private volatile @Nullable Loop scheduler;
 
@@ -67,7 +69,8 @@ public final class Backups implements AutoCloseable {
      * Adds the handlers of the requests that {@link BackupClient} sends. They fail until a node has
      * been attached.
      */
-    public void addHandlers(io.aplomb.host.rpc.Operations operations) {
+    public void addHandlers(Operations operations) {
+        restores.addHandlers(operations);
         operations
                 .on(BackupClient.START, request -> start(local(), request))
                 .on(

@@ -60,7 +60,7 @@ public record CatalogStore(ClusterNode node) {
     }
 
     /** Waits until this node has applied everything that was committed before the call. */
-    void catchUp() throws IOException, InterruptedException {
+    public void catchUp() throws IOException, InterruptedException {
         ResourceStates.latest(node);
     }
 

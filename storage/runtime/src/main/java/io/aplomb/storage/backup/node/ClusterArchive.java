@@ -7,6 +7,7 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
 import io.aplomb.cluster.controller.FormerSecrets;
+import io.aplomb.cluster.controller.StoredSecret;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
@@ -15,6 +16,7 @@ import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobReport;
+import io.aplomb.storage.backup.SecretValues;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The content of a backup of the cluster, which is stored as JSON. Immutable.
@@ -38,12 +41,14 @@ import java.util.TreeMap;
  * @param configuration the configuration section of the CIB, as XML
  * @param files the texts of the configuration files, by machine and then by name
  * @param secrets the decrypted secrets, since a new cluster has other keys
+ * @param secretTimesMs when each of them was set; empty in the backups of 1.0.0-rc3
  * @param includedFile the text of the job's {@link JobOption#INCLUDE_FILE}; empty if there is none
  */
 record ClusterArchive(
         String configuration,
         Map<String, Map<String, String>> files,
         Map<String, String> secrets,
+        Map<String, Long> secretTimesMs,
         String includedFile) {
     /** The suffix of a file or directory that a restore has replaced, before the time. */
     static final String REPLACED = ".before-restore-";
@@ -55,7 +60,8 @@ record ClusterArchive(
     private static final int FINGERPRINT_CHARS = 24;
 
     ClusterArchive {
-        // JSON may omit the component.
+        // JSON may omit these components.
+        secretTimesMs = Objects.requireNonNullElse(secretTimesMs, Map.of());
         includedFile = Objects.requireNonNullElse(includedFile, "");
     }
 
@@ -71,22 +77,31 @@ record ClusterArchive(
                                         files.computeIfAbsent(machine, _ -> new TreeMap<>())
                                                 .put(name, text)));
         Map<String, String> secrets = new TreeMap<>();
-        for (String name : state.secrets().keySet()) {
-            secrets.put(name, local.secrets().value(name));
+        Map<String, Long> timesMs = new TreeMap<>();
+        for (Map.Entry<String, StoredSecret> each : state.secrets().entrySet()) {
+            secrets.put(each.getKey(), local.secrets().value(each.getKey()));
+            timesMs.put(each.getKey(), each.getValue().atMs());
         }
         return new ClusterArchive(
                 CibWriter.write(state.cib().withChildren(List.of(state.configuration()))),
                 files,
                 secrets,
+                timesMs,
                 fetchIncludedFile(local, job));
     }
 
-    /** Returns a text that differs after each change of a secret, and discloses none. */
+    /**
+     * Returns a text that differs after each change or step of the rollout of a secret, and
+     * discloses none.
+     */
     static String fingerprint(ClusterState state) {
         StringBuilder all = new StringBuilder();
         new TreeMap<>(state.secrets())
                 .forEach((name, secret) ->
                         all.append(name).append(' ').append(secret.ciphertext()).append('\n'));
+        for (String name : new TreeSet<>(FormerSecrets.copiesIn(state.configuration()))) {
+            all.append(FormerSecrets.users(state.configuration(), name));
+        }
         return Digest.SHA_256.hex(all.toString()).substring(0, FINGERPRINT_CHARS);
     }
 
@@ -206,14 +221,52 @@ record ClusterArchive(
         return String.join("\n", notes);
     }
 
+    /** Returns the names of the secrets to which the applications of a platform refer. */
+    List<String> applicationSecrets() throws IOException {
+        Element parsed = parsedConfiguration();
+        return secrets.keySet().stream()
+                .filter(name -> !FormerSecrets.applicationUsers(parsed, name).isEmpty())
+                .toList();
+    }
+
+    /** Returns the values of those of some secrets that it has. */
+    SecretValues values(List<String> names, long startedAtMs) throws IOException {
+        Element parsed = parsedConfiguration();
+        Map<String, String> used = new TreeMap<>();
+        Map<String, String> stored = new TreeMap<>();
+        long storedAtMs = 0;
+        for (String name : names) {
+            String value = secrets.get(name);
+            if (value != null) {
+                stored.put(name, value);
+                used.put(name, secrets.getOrDefault(FormerSecrets.nameInUse(parsed, name), value));
+                storedAtMs = Math.max(storedAtMs, secretTimesMs.getOrDefault(name, startedAtMs));
+            }
+        }
+        return new SecretValues(startedAtMs, used, stored, storedAtMs);
+    }
+
     /**
-     * Returns a copy for a cluster that gets the secrets without the configuration, and would
-     * therefore remove their former values as unused.
+     * Returns a copy for a cluster that gets the secrets without the configuration. Each secret has
+     * the value that was in use, and one that awaited its rollout stays under another name.
      */
-    ClusterArchive withFormerValuesKept() {
-        Map<String, String> renamed = new TreeMap<>();
-        secrets.forEach((name, value) -> renamed.put(FormerSecrets.keptName(name), value));
-        return new ClusterArchive(configuration, files, renamed, includedFile);
+    ClusterArchive withValuesInUse(Map<String, String> used) {
+        Map<String, String> all = new TreeMap<>();
+        secrets.forEach((name, value) -> all.put(FormerSecrets.keptName(name), value));
+        used.forEach((name, value) -> {
+            String stored = all.put(name, value);
+            if (stored != null && !stored.equals(value)) {
+                all.entrySet()
+                        .removeIf(kept ->
+                                !secrets.containsKey(kept.getKey())
+                                        && kept.getValue().equals(value));
+                all.put(
+                        FormerSecrets.keptName(
+                                FormerSecrets.copyName(name, secretTimesMs.getOrDefault(name, 0L))),
+                        stored);
+            }
+        });
+        return new ClusterArchive(configuration, files, all, secretTimesMs, includedFile);
     }
 
     /** Stores the secrets that the cluster lacks, and describes those that differ. */

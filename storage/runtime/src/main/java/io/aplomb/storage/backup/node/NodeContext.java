@@ -11,7 +11,6 @@ import io.aplomb.cluster.pki.SecretCipher;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.storage.backup.Backup;
-import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.GuardedDirectory;
@@ -60,17 +59,6 @@ public record NodeContext(
                         "aplomb backup",
                         System.currentTimeMillis());
         store().submit(new Command.SetSecret(name, secret, null));
-    }
-
-    /** Stores those secrets of a backup of a cluster that this one lacks. */
-    public void restoreSecrets(Destination destination, String backup)
-            throws IOException, InterruptedException {
-        try (Restic restic = open(Repository.of(destination, secrets()))) {
-            List<String> _ =
-                    ClusterArchive.parse(restic.readText(backup))
-                            .withFormerValuesKept()
-                            .addSecrets(this);
-        }
     }
 
     /** Prepares the commands for a repository. */

@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.storage.backup.Moment;
 import io.aplomb.storage.backup.Run;
 import java.util.OptionalLong;
 
@@ -35,6 +36,20 @@ public record Request(
     /** Returns the request for a backup that begins at or after a time. */
     public static Request backup(String job, long sinceMs) {
         return new Request(Run.Kind.BACKUP, job, "", sinceMs, "");
+    }
+
+    /**
+     * Returns the request that restores a moment.
+     *
+     * @param directory as in the constructor
+     */
+    public static Request restore(Moment moment, String directory) {
+        return new Request(
+                Run.Kind.RESTORE,
+                moment.job(),
+                moment.backup(),
+                moment.backup().isEmpty() ? moment.timeMs() : 0,
+                directory);
     }
 
     OptionalLong targetMs() {

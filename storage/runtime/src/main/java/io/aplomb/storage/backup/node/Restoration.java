@@ -8,6 +8,7 @@ import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.LogChain;
 import io.aplomb.storage.backup.Run;
@@ -160,12 +161,7 @@ record Restoration(RunContext context) {
         try (ScratchDirectory work = context.scratch()) {
             Supplement supplement = supplement(backup);
             List<Backup> following = context.job().following(backup, request.timeMs());
-            FileRestore.PathProducer producer =
-                    (directory, relative) -> {
-                        context.restic()
-                                .extractPath(backup.snapshot(), supplement, directory, relative);
-                        addLater(backup, following, request.timeMs(), directory);
-                    };
+            FileRestore.PathProducer producer = paths(backup, supplement, request.timeMs());
             String live =
                     new FileRestore(supplement, work.path()).mergePath(source, path, producer);
             return "%s is restored, from backup %s, which began at %s%s"
@@ -175,6 +171,51 @@ record Restoration(RunContext context) {
                             JobReport.time(backup.startedAtMs()),
                             completion(backup, following, request.timeMs()));
         }
+    }
+
+    /** Implements {@link RestoreAdmin#replaceFiles}. */
+    String replaceFiles(Request request, Path directory) throws IOException, InterruptedException {
+        Job job = context.job();
+        if (!job.settings().text(JobOption.EXCLUDE).isEmpty()) {
+            throw new IOException(
+                    "the job %s excludes files, which this restore would delete; add: --keep files"
+                            .formatted(job.name()));
+        }
+        Backup backup = choose(job, request);
+        GuardedDirectory source = context.local().directory(job.settings().source());
+        context.task().step("restoring %s from backup %s".formatted(directory, backup.snapshot()));
+        try (ScratchDirectory work = context.scratch()) {
+            Supplement supplement = supplement(backup);
+            return SpaceGuard.run(
+                    source.path(),
+                    () -> {
+                        new FileRestore(supplement, work.path())
+                                .replace(
+                                        source,
+                                        directory,
+                                        paths(backup, supplement, request.timeMs()));
+                        return "%s is restored, from backup %s%s"
+                                .formatted(
+                                        directory,
+                                        backup.snapshot(),
+                                        completion(
+                                                backup,
+                                                job.following(backup, request.timeMs()),
+                                                request.timeMs()));
+                    });
+        }
+    }
+
+    /** Returns the work that extracts a path as of a time. The empty path stands for all files. */
+    private FileRestore.PathProducer paths(Backup backup, Supplement supplement, long timeMs) {
+        return (directory, relative) -> {
+            if (relative.toString().isEmpty()) {
+                String _ = extract(backup, supplement, directory);
+            } else {
+                context.restic().extractPath(backup.snapshot(), supplement, directory, relative);
+            }
+            addLater(backup, context.job().following(backup, timeMs), timeMs, directory);
+        };
     }
 
     /** Recovers a backup in a scratch directory, and copies one table to the local primary. */
@@ -198,6 +239,20 @@ record Restoration(RunContext context) {
             ScratchDirectory.requireSpace(engine.dataDirectory(), 0);
             return SpaceGuard.run(work, () -> SpaceGuard.run(engine.dataDirectory(), copy));
         }
+    }
+
+    /** Recovers a database below a work directory, and returns its data directory. */
+    Path recoverInto(Request request, ScratchDirectory scratch, Path work)
+            throws IOException, InterruptedException {
+        Recovery recovery =
+                new Recovery(
+                        RunContext.engine(context.local(), context.job()),
+                        choose(context.job(), request),
+                        request.backup().isEmpty(),
+                        request.targetMs());
+        Path data = work.resolve("data");
+        String _ = recover(recovery, scratch, work, data);
+        return data;
     }
 
     private static Backup choose(Job job, Request request) throws IOException {

@@ -72,6 +72,11 @@ record RunContext(NodeContext local, Task task, Run run, Destination destination
 
     /** Like {@link #scratch()}, where the options of a job say. */
     ScratchDirectory scratch(Job job) throws IOException {
+        return scratch(job, run.kind().label());
+    }
+
+    /** Like {@link #scratch(Job)}, for a purpose that has one directory at a time. */
+    ScratchDirectory scratch(Job job, String purpose) throws IOException {
         JobSettings settings = job.settings();
         Path parent = Path.of(settings.text(JobOption.SCRATCH_DIRECTORY));
         if (!GuardedDirectory.isProtected(parent)) {
@@ -82,8 +87,7 @@ record RunContext(NodeContext local, Task task, Run run, Destination destination
         String prefix =
                 "aplomb-%s-%08x"
                         .formatted(
-                                run.kind().label(),
-                                Objects.hash(local.state().toString(), settings.name()));
+                                purpose, Objects.hash(local.state().toString(), settings.name()));
         return ScratchDirectory.create(parent, prefix);
     }
 }
