@@ -1,14 +1,16 @@
 """The application of the drills. Its health page is trivial. Every other page writes 4 kB to the database and to a shared file.
 
+With a Valkey, a note's key is acknowledged before its row is written. /lost counts the rows that have no key.
 /pinned is a planted defect: that page also needs the machine 192.0.2.11.
 """
 import contextlib, functools, os, secrets, socket
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-import psycopg2, pymysql
+import psycopg2, pymysql, redis
 
 DRIVER = psycopg2 if os.environ["DATABASE_URL"].startswith("postgres") else pymysql
 LOGIN = {key: os.environ["DATABASE_" + key.upper()] for key in ("host", "user", "password")}
+VALKEY = redis.from_url(os.environ["REDIS_URL"], decode_responses=True) if "REDIS_URL" in os.environ else None
 
 
 def connect():
@@ -18,8 +20,10 @@ def connect():
 def execute(*statement):
     connection = connect()
     with contextlib.closing(connection):
-        connection.cursor().execute(*statement)
+        cursor = connection.cursor()
+        cursor.execute(*statement)
         connection.commit()
+        return cursor.fetchall() if cursor.description else []
 
 
 @functools.cache
@@ -30,6 +34,8 @@ def create_table():
 def write_note():
     note = secrets.token_hex(2048)
     create_table()
+    if VALKEY:
+        VALKEY.sadd("notes", note[:32])
     execute("INSERT INTO notes VALUES (%s, %s)", [note[:32], note])
     with open(f"{os.environ['FILES']}/{socket.gethostname()}-{note[0]}", "w") as file:
         print(note, file=file, flush=True)
@@ -37,13 +43,18 @@ def write_note():
     return note
 
 
+def count_lost_keys():
+    rows = {row[0] for row in execute("SELECT id FROM notes")}
+    return f"{len(rows - VALKEY.smembers('notes'))} of {len(rows)}"
+
+
 class Pages(BaseHTTPRequestHandler):
     def do_GET(self):
         try:
             if self.path == "/pinned":
                 socket.create_connection(("192.0.2.11", 80), timeout=1).close()
-            status, text = 200, "ok" if self.path == "/health" else write_note()
-        except (OSError, DRIVER.Error) as error:
+            status, text = 200, {"/health": lambda: "ok", "/lost": count_lost_keys}.get(self.path, write_note)()
+        except (OSError, DRIVER.Error, redis.RedisError) as error:
             print(error, flush=True)
             status, text = 500, "failed"
         self.send_response(status)

@@ -45,8 +45,6 @@ public record Workload(
         ROWS,
         /** Like {@link #ROWS}, but the server may refuse the statements. */
         OPTIONAL_ROWS,
-        /** Like {@link #OPTIONAL_ROWS}, but rows may be lost if the status has named the table. */
-        UNCOVERED_ROWS,
         /** The writes leave nothing that is checked. */
         UNCHECKED,
         /** Like {@link #UNCHECKED}, and the statements also go to the replicas. */
@@ -61,7 +59,7 @@ public record Workload(
 
         /** Returns whether a refusal is a right answer. */
         public boolean mayBeRefused() {
-            return this == OPTIONAL_ROWS || this == UNCOVERED_ROWS;
+            return this == OPTIONAL_ROWS;
         }
     }
 

@@ -44,8 +44,7 @@ public final class Workloads {
             case TABLE_LOCK ->
                     List.of(table(Kind.UNCHECKED).holding("BEGIN", "LOCK " + TABLE), waiter());
             case GLOBAL_LOCK -> List.of();
-            case STORAGE_ENGINES ->
-                    List.of(uncovered("unlogged", "CREATE UNLOGGED TABLE %s (id integer)"));
+            case STORAGE_ENGINES -> throughUnloggedTable();
             case DDL ->
                     List.of(
                             filled(KEYED)
@@ -90,13 +89,7 @@ public final class Workloads {
                                             "FLUSH TABLES WITH READ LOCK",
                                             "DO SLEEP(1)",
                                             "UNLOCK TABLES"));
-            case STORAGE_ENGINES ->
-                    storageEngines.stream()
-                            .map(name ->
-                                    uncovered(
-                                            name.toLowerCase(Locale.ROOT),
-                                            "CREATE TABLE %s (id integer NOT NULL) ENGINE=" + name))
-                            .toList();
+            case STORAGE_ENGINES -> storageEngines.stream().map(Workloads::withEngine).toList();
             case DDL ->
                     List.of(
                             filled(KEYED)
@@ -202,10 +195,32 @@ public final class Workloads {
         return creating(Kind.ROWS, TABLE, setUp.toArray(String[]::new));
     }
 
-    private static Workload uncovered(String suffix, String create) {
-        String table = "aplomb_drill_" + suffix;
-        return creating(Kind.UNCOVERED_ROWS, table, create.formatted(table))
+    /** The server may refuse the table or substitute its engine, but must keep what it accepts. */
+    private static Workload withEngine(String engine) {
+        String table = "aplomb_drill_" + engine.toLowerCase(Locale.ROOT);
+        return creating(
+                        Kind.OPTIONAL_ROWS,
+                        table,
+                        "CREATE TABLE %s (id integer NOT NULL) ENGINE=%s".formatted(table, engine))
                 .writing(OFTEN_MS, "INSERT INTO " + table + " VALUES (#)");
+    }
+
+    /** By its definition, a crash empties an unlogged table, so the rows only pass through it. */
+    private static List<Workload> throughUnloggedTable() {
+        String unlogged = "aplomb_drill_unlogged";
+        return List.of(
+                creating(
+                        Kind.UNCHECKED,
+                        unlogged,
+                        "CREATE UNLOGGED TABLE %s %s".formatted(unlogged, KEYED)),
+                table(Kind.ROWS)
+                        .writing(
+                                OFTEN_MS,
+                                """
+                                WITH staged AS (INSERT INTO %s VALUES (#, 'written') RETURNING *)
+                                INSERT INTO %s SELECT * FROM staged\
+                                """
+                                        .formatted(unlogged, TABLE)));
     }
 
     private static Workload creating(Kind kind, String table, String... setUp) {

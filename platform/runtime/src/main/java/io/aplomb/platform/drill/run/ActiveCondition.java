@@ -1,13 +1,11 @@
 package io.aplomb.platform.drill.run;
 
 import io.aplomb.databases.model.Engine;
-import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.Poll;
 import io.aplomb.platform.drill.Condition;
 import io.aplomb.platform.drill.Workload;
 import io.aplomb.platform.drill.Workloads;
 import io.aplomb.platform.model.Database;
-import io.aplomb.platform.plan.Health;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,16 +24,11 @@ final class ActiveCondition implements AutoCloseable {
     /** The time for which a condition lasts before the first fault, so that it has its effect. */
     private static final Duration LEAD = Duration.ofSeconds(10);
 
-    /** The time that the status gets to name a new table that is not covered. */
-    private static final Duration NAMING_LIMIT = Duration.ofSeconds(30);
-
     /**
      * The time for which a condition outlasts the faults, so that servers rejoin under it. Some
      * conditions prevent a full recovery.
      */
     private static final Duration AFTER_REPAIR = Duration.ofSeconds(30);
-
-    private static final long POLL_MS = 500;
 
     private final Condition condition;
     private final DrillSite site;
@@ -44,7 +37,6 @@ final class ActiveCondition implements AutoCloseable {
     private final List<DrillTable> tables = new ArrayList<>();
     private final List<DrillValkey> valkeys = new ArrayList<>();
     private final List<WriteLoad> loads = new ArrayList<>();
-    private final List<DrillTable> named = new ArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     ActiveCondition(Condition condition, DrillSite site, LabControl lab, Consumer<String> note) {
@@ -112,18 +104,6 @@ final class ActiveCondition implements AutoCloseable {
             start(valkey, false, false);
         }
         Thread.sleep(LEAD);
-        List<DrillTable> uncovered =
-                tables.stream()
-                        .filter(table -> table.workload().kind() == Workload.Kind.UNCOVERED_ROWS)
-                        .toList();
-        Poll poll = new Poll(NAMING_LIMIT, POLL_MS);
-        while (named.size() < uncovered.size() && poll.pause()) {
-            String status = Json.write(Health.sets(site.cluster().snapshot()));
-            named.clear();
-            uncovered.stream()
-                    .filter(table -> status.contains(table.workload().table()))
-                    .forEach(named::add);
-        }
     }
 
     private void start(DrillData data, boolean waits, boolean mayBeRefused)
@@ -169,11 +149,7 @@ final class ActiveCondition implements AutoCloseable {
         List<String> violations = new ArrayList<>();
         for (DrillTable table : tables) {
             table.commit(site);
-            if (named.contains(table)) {
-                copies.missingRows(table, Duration.ZERO)
-                        .forEach(text -> note.accept(text + "; the status had named the table"));
-                table.remove(site);
-            } else if (table.workload().kind().addsRows()) {
+            if (table.workload().kind().addsRows()) {
                 violations.addAll(copies.acknowledgedRows(table));
             }
         }

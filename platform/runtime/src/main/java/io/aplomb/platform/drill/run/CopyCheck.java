@@ -20,9 +20,12 @@ record CopyCheck(DrillSite site) {
      * and relies on nothing that Aplomb reports.
      */
     List<String> acknowledgedRows(DrillTable table) throws InterruptedException {
-        return missingRows(table, APPLY_LIMIT).stream()
-                .map(text -> "the status has no problem, but " + text)
-                .toList();
+        Poll poll = new Poll(APPLY_LIMIT, POLL_MS);
+        List<String> found = missingRows(table);
+        while (!found.isEmpty() && poll.pause()) {
+            found = missingRows(table);
+        }
+        return found.stream().map(text -> "the status has no problem, but " + text).toList();
     }
 
     /**
@@ -47,16 +50,6 @@ record CopyCheck(DrillSite site) {
             } catch (CommandFailure refused) {
                 throw new IOException(refused.reason(), refused);
             }
-        }
-        return found;
-    }
-
-    /** Returns a line for each server that still lacks acknowledged rows after some time. */
-    List<String> missingRows(DrillTable table, Duration limit) throws InterruptedException {
-        Poll poll = new Poll(limit, POLL_MS);
-        List<String> found = missingRows(table);
-        while (!found.isEmpty() && poll.pause()) {
-            found = missingRows(table);
         }
         return found;
     }
