@@ -84,6 +84,10 @@ final class Barrier extends ServerHandler {
     private List<HeldReplies> covered = List.of();
     private State state = State.NEW;
     private boolean scheduled;
+
+    /** Whether the current round also covers the replies that the previous one has confirmed. */
+    private boolean merged;
+
     private @Nullable ChannelHandlerContext context;
     private @Nullable ByteBuf input;
 
@@ -170,6 +174,22 @@ final class Barrier extends ServerHandler {
         }
     }
 
+    /**
+     * Keeps confirmed replies for one more round if others are waiting. That round is short,
+     * because no released client makes the servers flush meanwhile. The two groups of clients then
+     * send their next writes together, and share the flushes. They would otherwise alternate.
+     */
+    private void releaseOrMerge() {
+        merged = !merged && !waiting.isEmpty();
+        if (merged) {
+            covered.stream().filter(members::contains).forEach(waiting::add);
+            covered = List.of();
+            schedule();
+        } else {
+            release();
+        }
+    }
+
     private void release() {
         List<HeldReplies> confirmed = covered;
         covered = List.of();
@@ -231,7 +251,7 @@ final class Barrier extends ServerHandler {
             case CONFIRMED -> {
                 state = State.IDLE;
                 loop.disarm(deadline);
-                release();
+                releaseOrMerge();
             }
             case UNCONFIRMED -> attempt();
             case BUSY -> {
