@@ -190,7 +190,13 @@ public final class Transitions {
             return set;
         }
         Voters before = set.voters();
-        ReplicaSet changed = set.with(new Voters(it.nodes(), it.synchronous(), before.floor()));
+        ReplicaSet changed =
+                set.with(new Voters(it.nodes(), it.synchronous(), before.floor()))
+                        .withMembers(each ->
+                                before.nodes().contains(each.node())
+                                                && !it.nodes().contains(each.node())
+                                        ? removedVoter(each)
+                                        : each);
         if (before.synchronous() && !it.synchronous()) {
             return withAloneEvent(changed, nowMs);
         }
@@ -203,6 +209,14 @@ public final class Transitions {
                                 ? "a replica is up to date"
                                 : "a replica has every write")
                 : changed;
+    }
+
+    /**
+     * A removed voter attaches again before it reports, which can take minutes if it must first
+     * apply its relay log. Its last report must not make it a voter, or give it reads, by then.
+     */
+    private static Member removedVoter(Member member) {
+        return member.state() == State.STREAMING ? member.with(State.LAGGING) : member;
     }
 
     static ReplicaSet withAloneEvent(ReplicaSet set, long nowMs) {

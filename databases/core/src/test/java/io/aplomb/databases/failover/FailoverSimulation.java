@@ -44,7 +44,7 @@ final class FailoverSimulation {
     private static final List<ServerProblem> WARNINGS =
             Stream.of(ServerProblem.Kind.values())
                     .filter(kind -> !SimulatedWatch.hasEffect(kind))
-                    .map(kind -> kind.of("x"))
+                    .map(kind -> kind.of("x", "y"))
                     .toList();
 
     /** A command that succeeds only if the store still has the version that it was based on. */

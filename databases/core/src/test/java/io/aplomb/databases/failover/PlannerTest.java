@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.api.platform.ServerProblem;
 import io.aplomb.api.platform.ServerProblems;
+import io.aplomb.base.RefusedException;
 import io.aplomb.databases.model.Component;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.databases.model.HistoryEntry.Kind;
@@ -315,6 +316,22 @@ class PlannerTest {
         assertThat(steps("a", primary("b"))).containsOnly(added);
         set = set.withMember("c", each -> each.with(new Member.Tags(false, true, true, 0)));
         assertThat(steps("a", primary("b"))).containsOnly(WAIT);
+    }
+
+    @Test
+    void removedVoter_thatIsAttachedAgain_returnsOnlyAfterANewReport() throws RefusedException {
+        Facts facts = new Facts(Map.of("a", 1L, "b", 1L, "c", 1L), false, 0, 0);
+        setState("a", State.JOINING);
+        set = Transitions.apply(set, new Change.SetVoters(1, Set.of("b"), true), facts);
+        assertThat(steps("a", primary("b"))).containsOnly(WAIT);
+
+        assertThat(steps("c", STREAMING))
+                .containsExactly(
+                        follow(false, Request.NONE),
+                        report("c", State.STREAMING, ServerProblems.NONE));
+        setState("c", State.STREAMING);
+        assertThat(steps("a", primary("b")))
+                .containsOnly(new Step.Commit(new Change.SetVoters(1, Set.of("b", "c"), true)));
     }
 
     private void preventPromotion(String node) {
