@@ -48,9 +48,13 @@ final class ClientOutput {
 
     /** Returns a short field. */
     String text() throws IOException {
+        return text(MAX_TEXT_BYTES);
+    }
+
+    String text(int maxBytes) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         for (int each = next(); each != END; each = next()) {
-            if (text.size() == MAX_TEXT_BYTES) {
+            if (text.size() == maxBytes) {
                 throw new IOException("the client has printed a field that is too long");
             }
             text.write(each);

@@ -13,9 +13,9 @@ record DumpedColumn(String name, String form, String value) {
     private static final Set<String> NUMBERS =
             Set.of("tinyint", "smallint", "mediumint", "int", "bigint", "decimal", "year");
 
-    /** The types without a character set whose text is exact. MySQL's JSON has no other form. */
+    /** The types without a character set whose text is exact. */
     private static final Set<String> TEXTS =
-            Set.of("date", "time", "datetime", "timestamp", "json", "uuid", "inet4", "inet6");
+            Set.of("date", "time", "datetime", "timestamp", "uuid", "inet4", "inet6");
 
     /**
      * Describes a column.
@@ -30,6 +30,9 @@ record DumpedColumn(String name, String form, String value) {
         } else if (type.equals("float") || type.equals("double")) {
             // The server prints six digits of a FLOAT, and all digits of a product.
             return new DumpedColumn(name, literal(Inserts.REAL), name + " * 1e0");
+        } else if (type.equals("json")) {
+            return new DumpedColumn(
+                    name, literal(Inserts.JSON), JsonCorrections.of(name) + ", " + name);
         } else if (TEXTS.contains(type) || (charset.startsWith("utf8") && !hasMembers(type))) {
             return new DumpedColumn(name, literal(Inserts.TEXT), name);
         } else if (charset.isEmpty() || (charset.equals("binary") && !hasMembers(type))) {
@@ -59,7 +62,9 @@ record DumpedColumn(String name, String form, String value) {
     /** Returns the expression for the letter of any value. */
     String formOrNull() {
         // IS NULL also holds for the date zero in a column that is NOT NULL, but only in WHERE.
-        return choice(name + " IS NULL", Inserts.NULL, form);
+        return form.equals(literal(Inserts.JSON))
+                ? form
+                : choice(name + " IS NULL", Inserts.NULL, form);
     }
 
     private static String choice(String condition, char letter, String otherwise) {

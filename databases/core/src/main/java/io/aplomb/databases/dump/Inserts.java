@@ -17,14 +17,23 @@ final class Inserts {
     static final char TEXT = 'T';
     static final char BYTES = 'X';
 
+    /**
+     * MySQL's JSON has two fields, also if it is null: its {@link JsonCorrections}, and its text.
+     */
+    static final char JSON = 'J';
+
     /** Below the smallest default of max_allowed_packet. A larger row is a statement of its own. */
     private static final int STATEMENT_BYTES = 1_000_000;
 
     /** The part of a row that is kept until it is known to which statement the row belongs. */
     private static final int ROW_BYTES = 1 << 16;
 
+    /** They are kept in memory. This is enough for some hundred thousand values in one document. */
+    private static final int MAX_CORRECTIONS_BYTES = 16 << 20;
+
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
+    private final String table;
     private final byte[] head;
     private final OutputStream out;
     private final byte[] row = new byte[ROW_BYTES];
@@ -35,10 +44,15 @@ final class Inserts {
     /**
      * Prepares the statements.
      *
-     * @param head their text before the first row
+     * @param table the quoted name
+     * @param columns their quoted names, with commas
      */
-    Inserts(String head, OutputStream out) {
-        this.head = head.getBytes(StandardCharsets.UTF_8);
+    Inserts(String table, String columns, OutputStream out) {
+        this.table = table;
+        this.head =
+                "INSERT INTO %s (%s) VALUES\n"
+                        .formatted(table, columns)
+                        .getBytes(StandardCharsets.UTF_8);
         this.out = out;
     }
 
@@ -97,7 +111,27 @@ final class Inserts {
                 }
                 put('\'');
             }
+            case JSON -> json(in);
             default -> throw new IOException("a value exceeds max_allowed_packet; raise that");
+        }
+    }
+
+    /** MariaDB, whose JSON is a text, skips the comments. */
+    private void json(ClientOutput in) throws IOException {
+        String corrections = in.text(MAX_CORRECTIONS_BYTES);
+        in.nextField();
+        if (corrections.equals(JsonCorrections.NULL)) {
+            literal(NULL, in);
+        } else if (corrections.isEmpty()) {
+            literal(TEXT, in);
+        } else if (corrections.contains(JsonCorrections.IMPOSSIBLE)) {
+            throw new IOException(
+                    "the table %s has a value inside JSON that SQL cannot restore, such as one of a BIT or BLOB column\n  use a backup, or first turn those values into text: UPDATE TABLE SET COLUMN = CAST(COLUMN AS CHAR)"
+                            .formatted(table));
+        } else {
+            put("/*!50708 JSON_REPLACE(*/");
+            literal(TEXT, in);
+            put("/*!50708 " + corrections + ")*/");
         }
     }
 

@@ -52,7 +52,8 @@ public final class RowDump {
     private static final String BEGIN =
             """
             SET sql_mode = '', time_zone = '+00:00', character_set_results = NULL, sql_big_selects = 1,
-              sql_select_limit = 18446744073709551615, net_write_timeout = 86400, wait_timeout = 86400
+              sql_select_limit = 18446744073709551615, net_write_timeout = 86400, wait_timeout = 86400,
+              group_concat_max_len = 1073741824
               /*M!100101 , max_statement_time = 0 */ /*!50708 , max_execution_time = 0 */;
             SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ;
             START TRANSACTION WITH CONSISTENT SNAPSHOT;
@@ -265,9 +266,7 @@ public final class RowDump {
                                         .collect(Collectors.joining()),
                                 from));
         String names = columns.stream().map(DumpedColumn::name).collect(Collectors.joining(", "));
-        Inserts inserts =
-                new Inserts(
-                        "INSERT INTO %s (%s) VALUES\n".formatted(quoted(table.name), names), out);
+        Inserts inserts = new Inserts(quoted(table.name), names, out);
         for (String forms = results.text(); !forms.equals(END_OF_RESULT); forms = results.text()) {
             inserts.add(forms, results);
             if (forms.length() != columns.size() || results.hasField()) {

@@ -233,6 +233,13 @@ final class ImportScenario {
             ClientTest.sql(source, false, HISTORY_BY_TRANSACTION);
             assertThatThrownBy(() -> run(server, YES))
                     .hasMessageContaining("rates has a history by transaction");
+        } else if (app.engine() == Engine.MYSQL) {
+            ClientTest.sql(
+                    source,
+                    false,
+                    "CREATE TABLE flags (b BIT(1), j JSON); INSERT INTO flags VALUES (1, NULL); UPDATE flags SET j = JSON_ARRAY(b);");
+            assertThatThrownBy(() -> run(server, YES))
+                    .hasMessageContaining("`flags` has a value inside JSON");
         }
     }
 

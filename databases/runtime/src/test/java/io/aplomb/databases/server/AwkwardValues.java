@@ -79,6 +79,14 @@ public final class AwkwardValues {
             INET6 | '::ffff:1.2.3.4' | '::'
             """;
 
+    /** Most values inside these documents have a type or digits that their text lacks. */
+    private static final String MYSQL =
+            """
+            JSON | JSON_ARRAY(1.10, 1.25, 5., 12345678901234567890.123456789, 0.9999999999999999e0, -0e0) | CAST(-1.50 AS JSON) | JSON_ARRAY(0x00FF, CAST(5 AS UNSIGNED), 2147483648)
+            JSON | JSON_OBJECT('a', DATE'2020-01-02', '', TIME'-01:02:03.5', CHAR(34, 92, 42, 47, 63, 10, 0xC3A9 USING utf8mb4), JSON_ARRAY(JSON_OBJECT('b', TIMESTAMP'2020-01-02 01:02:03')))
+            JSON | '{}' | '[[], {"a": [1, "2020-01-02"]}]' | '"NULL"' | JSON_ARRAY((SELECT t FROM JSON_TABLE('["2021-10-31 00:30:00.5"]', '$[0]' COLUMNS (t TIMESTAMP(6) PATH '$')) t))
+            """;
+
     private static final String POSTGRESQL =
             """
             real | 16777215 | 1.2345678 | '1.4e-45' | '-0' | 'NaN' | '-Infinity'
@@ -137,12 +145,13 @@ public final class AwkwardValues {
             """;
 
     private final boolean postgresql;
+    private final boolean mysql;
     private final List<List<String>> columns;
 
     public AwkwardValues(Engine engine) {
         postgresql = engine == Engine.POSTGRESQL;
-        String lines =
-                postgresql ? POSTGRESQL : MYSQL_FAMILY + (engine == Engine.MYSQL ? "" : MARIADB);
+        mysql = engine == Engine.MYSQL;
+        String lines = postgresql ? POSTGRESQL : MYSQL_FAMILY + (mysql ? MYSQL : MARIADB);
         columns = lines.lines().map(line -> List.of(line.split(" \\| "))).toList();
     }
 
@@ -191,6 +200,9 @@ public final class AwkwardValues {
             return "CAST(%1$s AS DOUBLE), ' ', ATAN2(%1$s, -1) > 0".formatted(column);
         } else if (type.matches("(ENUM|SET|BIT).*")) {
             return "CAST(%s AS UNSIGNED)".formatted(column);
+        } else if (type.equals("JSON") && mysql) {
+            return "%1$s, ' ', (SELECT CONCAT_WS(' ', JSON_TYPE(%1$s), GROUP_CONCAT(JSON_TYPE(v) ORDER BY i)) FROM JSON_TABLE(JSON_MERGE_PRESERVE(IFNULL(%1$s->'$**[*]', '[]'), IFNULL(%1$s->'$**.*', '[]')), '$[*]' COLUMNS (i FOR ORDINALITY, v JSON PATH '$')) items)"
+                    .formatted(column);
         } else if (type.startsWith("TIMESTAMP")) {
             return "IFNULL(UNIX_TIMESTAMP(%s), 'zero')".formatted(column);
         }
