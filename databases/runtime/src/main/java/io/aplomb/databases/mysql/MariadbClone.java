@@ -1,6 +1,5 @@
 package io.aplomb.databases.mysql;
 
-import io.aplomb.api.platform.ServerProblem.Effect;
 import io.aplomb.api.platform.ServerProblems;
 import io.aplomb.base.BundledText;
 import io.aplomb.databases.model.ReplicaSet;
@@ -82,6 +81,7 @@ record MariadbClone(Instance instance, Upstream upstream) {
             obstacle = Optional.of("commits wait for a replica");
         }
         if (obstacle.isPresent()) {
+            requireExactDump(primary, obstacle.get());
             LOG.info("the clone is a dump, because {}", obstacle.get());
             return Optional.empty();
         }
@@ -120,7 +120,7 @@ record MariadbClone(Instance instance, Upstream upstream) {
         return new CopyStream(instance.environment().requestCopy(upstream.node()));
     }
 
-    /** Fails if a dump would change data. The status has not announced that in these cases. */
+    /** Fails if a dump would lack rows, which the replica would then lose at its promotion. */
     private static void requireExactDump(Session primary, String reason) throws IOException {
         ServerProblems losses;
         try {
@@ -128,7 +128,7 @@ record MariadbClone(Instance instance, Upstream upstream) {
         } catch (IOException primaryIsLost) {
             throw new IOException("the files cannot be copied: " + reason, primaryIsLost);
         }
-        if (losses.has(Effect.RISKS_WRITES)) {
+        if (!losses.equals(ServerProblems.NONE)) {
             throw new IOException(losses.text());
         }
     }

@@ -265,7 +265,7 @@ final class MariadbServerTest extends EngineScenarios {
     }
 
     @Test
-    void aDumpKeepsAllValuesAndHistories_orIsRefusedOrAnnounced() throws Exception {
+    void aDumpKeepsAllValuesAndHistories_orIsRefused() throws Exception {
         TestNode replica = replicas().getLast();
         try (Session client = primary().client();
                 Session administrator = primary().administrator()) {
@@ -287,6 +287,8 @@ final class MariadbServerTest extends EngineScenarios {
             client.execute("CREATE TABLE app.volatile_rows (id INT) ENGINE = MEMORY");
             assertThat(Checked.run(primary().server(), ServerCheck.Mode.SEARCH).text())
                     .contains("app.volatile_rows (MEMORY)", "history of app.samples:");
+            assertThatThrownBy(() -> follow(replica, false, Member.Request.CLONE))
+                    .hasMessageContainingAll("app.volatile_rows", "history of app.samples");
             client.execute(
                     "DROP TABLE app.samples", "ALTER TABLE app.places MODIFY n BIGINT DEFAULT 0");
             assertThat(primary().server().unsafeSchemaChanges()).isGreaterThan(changes);

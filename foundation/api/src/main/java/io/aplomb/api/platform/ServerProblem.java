@@ -80,7 +80,7 @@ public record ServerProblem(Kind kind, List<String> values) {
         UNLOGGED_TABLES(Effect.RISKS_WRITES),
         ASYNCHRONOUS_COMMITS(Effect.RISKS_WRITES),
         UNSAFE_TABLES(Effect.RISKS_WRITES),
-        DUMP_LOSES_HISTORY(Effect.RISKS_WRITES),
+        DUMP_LOSES_HISTORY,
         NOT_PERSISTENT(Effect.RISKS_WRITES),
 
         // Warnings that change no decision.
