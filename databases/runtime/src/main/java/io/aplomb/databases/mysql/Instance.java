@@ -18,7 +18,6 @@ import io.aplomb.linux.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
@@ -369,14 +368,9 @@ public final class Instance {
     }
 
     /** See {@link MysqlServer#presentedCertificate}. Any thread may call it. */
-    public Optional<String> presentedCertificate() throws IOException {
+    public String presentedCertificate() throws IOException {
         try (Session own = connect(Session.TIMEOUT)) {
-            Path file = Path.of(own.text("@@ssl_cert"));
-            return file.endsWith(TLS_FILE)
-                    ? Optional.of(Pem.of(Pem.certificate(installation.account().read(file))))
-                    : Optional.empty();
-        } catch (GeneralSecurityException damaged) {
-            throw new IOException(TLS_FILE + ": " + damaged.getMessage(), damaged);
+            return new PresentedChain(installation.account(), installation.data()).read(own);
         }
     }
 

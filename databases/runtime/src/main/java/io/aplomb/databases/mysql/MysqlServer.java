@@ -230,7 +230,7 @@ public class MysqlServer implements DatabaseServer {
 
     @Override
     public Optional<String> presentedCertificate() throws IOException {
-        return instance.presentedCertificate();
+        return Optional.of(instance.presentedCertificate());
     }
 
     @Override

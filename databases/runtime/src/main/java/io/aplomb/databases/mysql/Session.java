@@ -136,7 +136,7 @@ public final class Session implements AutoCloseable {
     /**
      * Connects to a server with TLS.
      *
-     * @param certificate the self-signed one that it must present, as PEM; empty to accept any
+     * @param certificate the one that it must present and its issuers, as PEM; empty to accept any
      */
     static Session remote(
             String address, int port, String user, String password, Optional<String> certificate)

@@ -86,8 +86,8 @@ public interface DatabaseServer extends AutoCloseable {
     void reloadCertificate() throws IOException, InterruptedException;
 
     /**
-     * Returns the certificate that the other members must require of the running server, as PEM. It
-     * is empty if it is the administrator's, or if the engine's login authenticates the server. Any
+     * Returns the certificate that the other members must require of the running server, followed
+     * by its issuers, as PEM. It is empty if the engine's login authenticates the server. Any
      * thread may call it.
      */
     default Optional<String> presentedCertificate() throws IOException {

@@ -3,11 +3,18 @@ package io.aplomb.databases.mysql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.cluster.pki.ClusterAuthority;
+import io.aplomb.cluster.pki.ClusterIdentity;
+import io.aplomb.cluster.pki.NodeSubject;
+import io.aplomb.host.security.Pem;
 import io.aplomb.testkit.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** What a replica does when the server at the primary's address has another key than before. */
 record CertificateScenario(EngineScenarios set, TestNode primary, TestNode replica) {
@@ -25,6 +32,7 @@ record CertificateScenario(EngineScenarios set, TestNode primary, TestNode repli
             primary.daemon = truthful;
             checkNothingIsKept();
             checkReplication();
+            checkOwnCertificate();
 
             primary.daemon =
                     () -> {
@@ -32,7 +40,7 @@ record CertificateScenario(EngineScenarios set, TestNode primary, TestNode repli
                     };
             checkReplication();
 
-            // The daemon has the previous release, or the certificate is the administrator's.
+            // The daemon has the previous release.
             primary.daemon = Optional::empty;
             renew(primary);
             checkReplication();
@@ -53,6 +61,39 @@ record CertificateScenario(EngineScenarios set, TestNode primary, TestNode repli
         upstream.connect().close();
         replica.verifies = true;
         assertThat(file).doesNotExist();
+    }
+
+    /** MariaDB cannot change ssl_cert while it runs, so the file gets the other contents. */
+    private void checkOwnCertificate() throws Exception {
+        ClusterAuthority root = ClusterAuthority.create("own", Instant.now());
+        ClusterIdentity own =
+                root.identity(
+                        new NodeSubject("own", "server", UUID.randomUUID()),
+                        List.of(),
+                        Instant.now());
+        String issued = Pem.of(own.key()) + Pem.of(own.certificate());
+        present(issued);
+        assertThatThrownBy(primary.server()::presentedCertificate)
+                .hasMessageContaining("without its root certificate");
+
+        present(issued + Pem.of(root.certificate()));
+        checkReplication();
+
+        Optional<String> chain = primary.daemon.certificate();
+        TestNode.Daemon truthful = primary.daemon;
+        primary.daemon = () -> chain;
+        renew(primary);
+        checkImpostorIsRefused();
+        primary.daemon = truthful;
+        checkReplication();
+    }
+
+    private void present(String pem) throws Exception {
+        Instance instance = new Instance(primary, Installation.find(primary));
+        try (Session session = primary.administrator()) {
+            instance.installation().account().write(Path.of(session.text("@@ssl_cert")), pem);
+            session.execute(instance.dialect().reloadTls());
+        }
     }
 
     private static void renew(TestNode node) throws Exception {
