@@ -204,7 +204,7 @@ final class PostgresqlContents implements Contents {
     public String row(String table, String row) throws IOException {
         Name name = Name.of(table);
         if (row.equals(DEFINITION)) {
-            return instance.databases().contains(name.database())
+            return session.exists(name.database())
                     ? session.text(
                             name.database(),
                             "SELECT " + DEFINITION_OF_C + RELATIONS + "c.oid = " + name.oid())
@@ -254,7 +254,7 @@ final class PostgresqlContents implements Contents {
      */
     private String settledState() throws IOException, InterruptedException {
         Name name = Name.of(heldTable);
-        if (instance.databases().contains(name.database())) {
+        if (session.exists(name.database())) {
             try (Session monitor =
                     instance.connect(Session.MONITOR, name.database(), Session.TIMEOUT)) {
                 // The transactions that may be committing a write to the table.
@@ -292,7 +292,7 @@ final class PostgresqlContents implements Contents {
     @Override
     public Checked checkTable(String table) throws IOException {
         Name name = Name.of(table);
-        if (!instance.databases().contains(name.database())) {
+        if (!session.exists(name.database())) {
             return Checked.NOTHING;
         }
         List<Session.Row> indexes =

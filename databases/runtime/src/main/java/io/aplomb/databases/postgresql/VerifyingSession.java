@@ -96,6 +96,15 @@ final class VerifyingSession implements AutoCloseable {
         return rows.isEmpty() ? "" : rows.getFirst().values().getFirst();
     }
 
+    /**
+     * Returns whether a database accepts connections. The list needs a connection of its own, which
+     * takes longer than the comparison of a small table.
+     */
+    boolean exists(String wanted) throws IOException {
+        return (session != null && database.equals(wanted))
+                || instance.databases().contains(wanted);
+    }
+
     private Session connected(String wanted) throws IOException {
         Session known = session;
         if (known != null && database.equals(wanted)) {
