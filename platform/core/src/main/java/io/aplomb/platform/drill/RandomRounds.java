@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  */
 public record RandomRounds(
         long seed, Platform platform, boolean disks, boolean releases, List<Condition> conditions) {
+    private static final String DATABASE = "the database";
+
     /** A takeover begins after 3 s, so the next fault can come before, during or after it. */
     private static final long MAX_GAP_MS = 5_000;
 
@@ -137,10 +139,25 @@ public record RandomRounds(
                 number,
                 condition(number),
                 task,
-                faults,
+                faults.stream().flatMap(this::withValkeys).toList(),
                 repairsMs,
                 atMs + random.nextLong(MIN_HOLD_MS, latestMs),
                 holdMs);
+    }
+
+    /** A crash or a hang of the database's server also hits the Valkey servers of its machine. */
+    private Stream<Round.Timed> withValkeys(Round.Timed drawn) {
+        Injection fault = drawn.fault();
+        if (!fault.subject().equals(DATABASE)) {
+            return Stream.of(drawn);
+        }
+        return Stream.concat(
+                Stream.of(drawn),
+                platform.valkeys().stream()
+                        .filter(it -> it.on().contains(fault.machine()))
+                        .map(it ->
+                                new Injection(fault.kind(), fault.machine(), it.set(), it.port()))
+                        .map(it -> new Round.Timed(drawn.atMs(), it)));
     }
 
     /** Two rounds in three have a condition. It does not change which faults a seed gives. */
@@ -248,8 +265,7 @@ public record RandomRounds(
                 }
             }
         }
-        platform.database()
-                .ifPresent(it -> faults.addAll(server("the database", it.on(), it.port())));
+        platform.database().ifPresent(it -> faults.addAll(server(DATABASE, it.on(), it.port())));
         faults.addAll(server("the balancer", platform.entry().balancers(), Entry.HTTP_PORT));
         for (Application each : platform.applications()) {
             if (each.single()) {

@@ -71,6 +71,22 @@ class RandomRoundsTest {
         assertThat(drill).isEqualTo(rounds(1, FULL, true)).isNotEqualTo(rounds(2, FULL, true));
     }
 
+    @Test
+    void valkey_isKilledAndHungWithTheDatabase_andChangesNoOtherFault() {
+        List<Injection> all = faults(rounds(1, FULL + "valkey: {}\n", true)).toList();
+
+        assertThat(all.stream().filter(each -> each.subject().equals("valkey-web")))
+                .extracting(each -> each.description().replace("valkey-web", "the database"))
+                .isNotEmpty()
+                .containsExactlyElementsOf(
+                        all.stream()
+                                .filter(each -> each.subject().equals("the database"))
+                                .map(Injection::description)
+                                .toList());
+        assertThat(all.stream().filter(each -> !each.subject().equals("valkey-web")))
+                .containsExactlyElementsOf(faults(drill).toList());
+    }
+
     /** The documented runs name their seeds. */
     @Test
     void round_staysTheSameInEveryBuild() {
