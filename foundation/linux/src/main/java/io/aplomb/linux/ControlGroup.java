@@ -79,6 +79,15 @@ public record ControlGroup(Path path) {
         BindFilter.attach(path, ports);
     }
 
+    /**
+     * Applies rules to the TCP sockets that members create.
+     *
+     * @throws IOException without root, or before Linux 5.12, or without {@code CONFIG_CGROUP_BPF}
+     */
+    public void apply(PortRules rules) throws IOException {
+        rules.attach(path);
+    }
+
     /** Returns the file to which a process writes 0 in order to join the group. */
     public Path membersFile() {
         return path.resolve(MEMBERS);

@@ -7,6 +7,7 @@ import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Termination;
 import io.aplomb.linux.ControlGroup;
 import io.aplomb.linux.Poller;
+import io.aplomb.linux.PortRules;
 import io.aplomb.linux.ProcessDescriptor;
 import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
@@ -74,6 +75,7 @@ final class ProcessAgent implements ResourceAgent {
     public ActionResult validate(AgentContext context) throws InvalidParameterException {
         var _ = program.parameters(context.call());
         var _ = ProcessParameters.deniedPorts(context.call());
+        var _ = ProcessParameters.portRules(context.call());
         var _ = ProcessParameters.oomScoreAdj(context.call());
         var _ = LimitsUnit.properties(context.call());
         return ActionResult.DONE;
@@ -138,6 +140,11 @@ final class ProcessAgent implements ResourceAgent {
             group.get().create();
         }
         denyPorts(call, group);
+        Optional<PortRules> rules = ProcessParameters.portRules(call);
+        if (rules.isPresent()) {
+            group.orElseThrow(() -> new IOException("port_rules needs a control group"))
+                    .apply(rules.get());
+        }
         return group;
     }
 

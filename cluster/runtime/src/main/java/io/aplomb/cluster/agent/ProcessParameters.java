@@ -5,6 +5,7 @@ import io.aplomb.base.ShellTokenizer;
 import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.IdMap;
+import io.aplomb.linux.PortRules;
 import io.aplomb.linux.UserDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Parsed parameters of {@code aplomb:Process}. Immutable.
@@ -138,6 +140,25 @@ record ProcessParameters(
             ports.add(port("denied_ports", each));
         }
         return ports;
+    }
+
+    /** Returns the rules for the program's TCP ports, if it has any. */
+    static Optional<PortRules> portRules(AgentCall call) throws InvalidParameterException {
+        Map<Integer, Integer> listen = new TreeMap<>();
+        Map<Integer, Integer> connect = new TreeMap<>();
+        for (String each : ShellTokenizer.of(call.parameter("port_rules", ""))) {
+            String[] parts = each.split(":", -1);
+            if (parts.length != 3 || !parts[0].matches("listen|connect")) {
+                throw new InvalidParameterException(
+                        "port_rules: %s is not listen:PORT:PORT or connect:PORT:PORT"
+                                .formatted(each));
+            }
+            (parts[0].equals("listen") ? listen : connect)
+                    .put(port("port_rules", parts[1]), port("port_rules", parts[2]));
+        }
+        return listen.isEmpty() && connect.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PortRules(listen, connect));
     }
 
     /** Returns the value for the program's oom_score_adj (proc(5)), unless it inherits one. */

@@ -57,6 +57,11 @@ immediately.
       <shortdesc lang="en">Denied ports</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="port_rules" unique="0" required="0">
+      <longdesc lang="en">Rules for TCP, separated by spaces. With listen:A:B, the program gets port B when it binds A. With connect:A:B, it reaches port B of 127.0.0.1 when it connects to A. With any rule, its other ports accept only local connections. Needs a control group and eBPF.</longdesc>
+      <shortdesc lang="en">Replaced ports</shortdesc>
+      <content type="string"/>
+    </parameter>
     <parameter name="oom_score_adj" unique="0" required="0">
       <longdesc lang="en">From -1000 to 1000. When memory runs out, the kernel first kills the processes with higher values.</longdesc>
       <shortdesc lang="en">Out-of-memory order</shortdesc>

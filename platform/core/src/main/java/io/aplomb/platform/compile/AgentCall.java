@@ -39,6 +39,8 @@ record AgentCall(
     /** The console's default port, to which browsers send tokens. */
     private static final int CONSOLE_PORT = 8404;
 
+    private static final String PORT_RULES = "port_rules";
+
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
     /**
@@ -80,12 +82,7 @@ record AgentCall(
             case Program.Tomcat it -> arguments("aplomb:Tomcat", tomcat(id, it));
             case Program.Command it -> arguments("aplomb:Process", process(it.line(), Map.of()));
             case Program.Php it -> arguments("aplomb:Process", php(it));
-            case Program.Image it ->
-                    arguments(
-                            "aplomb:Process",
-                            process(
-                                    ContainerText.server(it.line().map(AgentCall::replacingShell)),
-                                    Map.of()));
+            case Program.Image it -> arguments("aplomb:Process", container(it));
             case Program.Service it -> List.of("service:" + it.unit());
             case Program.Agent it ->
                     arguments(
@@ -128,6 +125,28 @@ record AgentCall(
         return parameters;
     }
 
+    private Map<String, String> container(Program.Image image) {
+        Map<String, String> parameters =
+                process(
+                        image.line()
+                                .map(this::inContainer)
+                                .orElseGet(() -> ContainerText.run(List.of())),
+                        Map.of());
+        parameters.computeIfPresent(
+                PORT_RULES, (_, _) -> ContainerText.portRules(platform, application, true));
+        return parameters;
+    }
+
+    private String inContainer(String line) {
+        return isDockerCompatible()
+                ? ContainerText.withArguments(line)
+                : ContainerText.shell(replacingShell(line));
+    }
+
+    private boolean isDockerCompatible() {
+        return application.program() instanceof Program.Image image && image.isDockerCompatible();
+    }
+
     private Map<String, String> php(Program.Php php) {
         Map<String, String> parameters =
                 process(PhpText.COMMAND, new PhpText(platform, application, php).variables());
@@ -148,13 +167,20 @@ record AgentCall(
         Optional<Artifact> release = program.files().map(this::releaseCopy);
         if (program instanceof Program.Image image) {
             Set<String> names = new TreeSet<>(own.keySet());
-            names.addAll(variables(Optional.empty()).keySet());
+            if (image.isDockerCompatible()) {
+                own.put(ContainerText.DOCKER, "yes");
+            } else {
+                names.addAll(variables(Optional.empty()).keySet());
+            }
             own.put(ContainerText.VARIABLES, String.join(" ", names));
             release = Optional.of(unpacked(image));
         }
         own.putAll(application.deployment().writable().variables());
         Map<String, String> parameters = launch(own, program.files());
         parameters.put("command", line);
+        if (isDockerCompatible()) {
+            parameters.put(PORT_RULES, ContainerText.portRules(platform, application, false));
+        }
         release.ifPresent(each -> parameters.put("directory", each.directory()));
         return parameters;
     }
@@ -165,9 +191,9 @@ record AgentCall(
      * @param source its name in the logs
      */
     Map<String, String> shell(String source, String line) {
-        String script = replacingShell(line);
         return logged(
-                source, command() instanceof Program.Image ? ContainerText.shell(script) : script);
+                source,
+                command() instanceof Program.Image ? inContainer(line) : replacingShell(line));
     }
 
     /** Returns the parameters of a worker, which is started again whenever it exits with 0. */
@@ -197,6 +223,7 @@ record AgentCall(
      */
     private Map<String, String> supporting(String source, String line) {
         Map<String, String> parameters = logged(source, replacingShell(line));
+        parameters.remove(PORT_RULES);
         parameters.keySet().removeAll(limits().keySet());
         return parameters;
     }
@@ -268,7 +295,8 @@ record AgentCall(
                         application.account().name(),
                         copy.directory(),
                         platform.files().map(all -> all.directory(application)).orElse(""),
-                        application.deployment().writable()));
+                        application.deployment().writable(),
+                        isDockerCompatible()));
     }
 
     /** Returns the local path of the files that a build would begin with. */
@@ -300,6 +328,7 @@ record AgentCall(
     private Artifact unpacked(Program.Image image) {
         String input =
                 application.account().name()
+                        + (image.isDockerCompatible() ? ContainerText.DOCKER : "")
                         + assignments(application.deployment().writable().variables());
         return LocalFiles.result(application, image.source(), input, unpacking(image));
     }
@@ -361,7 +390,16 @@ record AgentCall(
 
     /** The failure of any command of the line must keep the data from leaving the lab. */
     Optional<Task> mask() {
-        return application.deployment().mask().map(line -> task("mask", "set -e; " + line));
+        return application
+                .deployment()
+                .mask()
+                .map(line -> "set -e; " + line)
+                .map(line ->
+                        task(
+                                "mask",
+                                isDockerCompatible()
+                                        ? ShellQuoting.line(List.of("exec", "/bin/sh", "-c", line))
+                                        : line));
     }
 
     private Task task(String name, String line) {

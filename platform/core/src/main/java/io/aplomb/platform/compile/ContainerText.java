@@ -1,8 +1,12 @@
 package io.aplomb.platform.compile;
 
 import io.aplomb.base.ShellQuoting;
+import io.aplomb.base.ShellTokenizer;
+import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Platform;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The generator of the shell commands that unpack and run an application's image.
@@ -15,6 +19,9 @@ import java.util.Optional;
 final class ContainerText {
     /** The variable with the names of those that a container gets. */
     static final String VARIABLES = "CONTAINER_VARIABLES";
+
+    /** The variable that is set for a container which is compatible with Docker. */
+    static final String DOCKER = "APLOMB_DOCKER";
 
     private static final String RUN = "exec ./container run";
     private static final String SCRIPT = ShellScripts.text("container");
@@ -36,9 +43,50 @@ final class ContainerText {
                 .formatted(ShellQuoting.quoted(SCRIPT), arguments);
     }
 
-    /** Returns the command of an instance, which runs a shell command or else the image's own. */
-    static String server(Optional<String> line) {
-        return line.map(ContainerText::shell).orElseGet(() -> run(List.of()));
+    /**
+     * Returns the command that gives the words of a line to the image's entry point. Leading
+     * assignments set variables, and the word {@code exec} puts the next in place of the entry
+     * point.
+     */
+    static String withArguments(String line) {
+        List<String> words = ShellTokenizer.of(line);
+        List<String> assignments =
+                words.stream().takeWhile(word -> word.matches("(?s)[A-Za-z_]\\w*=.*")).toList();
+        List<String> rest = words.subList(assignments.size(), words.size());
+        List<String> arguments = new ArrayList<>();
+        assignments.forEach(each -> arguments.addAll(List.of("--env", each)));
+        if (rest.size() > 1 && rest.getFirst().equals("exec")) {
+            arguments.addAll(rest.subList(1, rest.size()));
+        } else {
+            arguments.add("--");
+            arguments.addAll(rest);
+        }
+        return run(arguments);
+    }
+
+    /**
+     * Returns the parameter {@code port_rules} of a container that is compatible with Docker. It
+     * finds the platform's servers at their usual ports.
+     *
+     * @param serves whether the balancers must reach it
+     */
+    static String portRules(Platform platform, Application application, boolean serves) {
+        List<String> rules = new ArrayList<>(List.of("connect:80:" + application.port()));
+        platform.database()
+                .ifPresent(database ->
+                        rules.add(
+                                switch (database.engine().syntax()) {
+                                    case POSTGRESQL -> "connect:5432:" + Database.LOCAL_PORT;
+                                    case MYSQL -> "connect:3306:" + Database.LOCAL_PORT;
+                                }));
+        platform.valkeys().stream()
+                .filter(valkey -> valkey.application().equals(application.name()))
+                .forEach(valkey -> rules.add("connect:6379:" + valkey.localPort()));
+        if (serves) {
+            rules.add("listen:80:" + application.port());
+            application.allPorts().forEach(port -> rules.add("listen:%d:%1$d".formatted(port)));
+        }
+        return String.join(" ", rules);
     }
 
     /** Returns the command that runs a shell command in a new container. */

@@ -2,6 +2,7 @@ package io.aplomb.platform.compile;
 
 import io.aplomb.api.platform.WritablePaths;
 import io.aplomb.base.ShellQuoting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -12,11 +13,21 @@ import java.util.stream.Stream;
  *
  * @param release the directory of the release that is to run
  * @param files the application's directory in the shared files; empty if the platform has none
+ * @param hasUsers whether the files belong to the users of an image, and not to the account
  */
 public record OwnDirectories(
-        String application, String account, String release, String files, WritablePaths paths) {
+        String application,
+        String account,
+        String release,
+        String files,
+        WritablePaths paths,
+        boolean hasUsers) {
     /** The file in an earlier release that lists the written files which only that release has. */
     public static final String LEFT = ".aplomb-left";
+
+    /** Maps the account and its subordinate IDs as Podman does. */
+    private static final List<String> AS_ROOT_OF_A_CONTAINER =
+            List.of("/usr/bin/unshare", "--map-auto", "--map-root-user");
 
     private static final String WRITTEN_FILES = "written-files.sh";
 
@@ -39,10 +50,14 @@ public record OwnDirectories(
 
     /** Returns the task that creates the shared directories, with the files of the release. */
     public Task fill() {
-        return task(
-                release,
+        List<String> command = new ArrayList<>(hasUsers ? AS_ROOT_OF_A_CONTAINER : List.of());
+        command.addAll(
                 ShellScripts.command(
                         "fill-shared.sh", List.of(application, files, joined(paths.shared()))));
+        if (hasUsers) {
+            command.add("owners");
+        }
+        return task(release, command);
     }
 
     /** Returns the task that copies what was written into earlier releases to the shared files. */

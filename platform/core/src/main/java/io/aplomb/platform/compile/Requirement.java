@@ -29,6 +29,9 @@ public record Requirement(
     /** The prefix of a sign that is an account. */
     public static final String USER = "user:";
 
+    /** The end of the sign of an account that has subordinate IDs. */
+    public static final String RANGE = ":range";
+
     /** The prefix of a sign that is an installed Debian package, or a name that one provides. */
     public static final String PACKAGE = "package:";
 
@@ -56,7 +59,8 @@ public record Requirement(
     public static String sign(Account account) {
         return USER
                 + account.name()
-                + (account.id().isPresent() ? ":" + account.id().getAsInt() : "");
+                + (account.id().isPresent() ? ":" + account.id().getAsInt() : "")
+                + (account.hasRange() ? RANGE : "");
     }
 
     /** Returns whether it is a package that an application names. */
@@ -75,6 +79,9 @@ public record Requirement(
         for (Application each : platform.applications()) {
             all.account(each.on(), each.account());
             all.program(each.on(), each.program());
+            if (each.program() instanceof Program.Image image && image.isTagged()) {
+                all.install(platform.nodes(), "skopeo", "skopeo");
+            }
             CommandPrograms.of(each).forEach(name -> all.command(each.on(), name));
             each.deployment().packages().forEach(it -> all.install(each.on(), it, PACKAGE + it));
             if (each.program() instanceof Program.Php) {
@@ -153,7 +160,10 @@ public record Requirement(
                 }
                 case Program.Php _ ->
                         install(on, "php-fpm", "/usr/lib/php/*/sapi/fpm", "/usr/sbin/php-fpm");
-                case Program.Image _ -> {
+                case Program.Image it -> {
+                    if (it.isDockerCompatible()) {
+                        install(on, "uidmap", "newuidmap");
+                    }
                     install(on, "podman", "podman");
                     install(on, "catatonit", "/usr/libexec/podman/catatonit");
                 }

@@ -145,8 +145,8 @@ final class ApplicationGrammar {
 
     private static final Text IMAGE =
             new Text(
-                    "[a-z0-9][a-z0-9.:-]*/[A-Za-z0-9_.:/-]+@sha256:[0-9a-f]{64}|[^@]+\\.tar(\\.gz)?",
-                    "REGISTRY/NAME@sha256:DIGEST, as 'podman images --digests' shows them, or an archive that ends with .tar or .tar.gz");
+                    "[a-z0-9][a-z0-9.:-]*/([A-Za-z0-9_.:/-]+@sha256:[0-9a-f]{64}|[a-z0-9_./-]+:[A-Za-z0-9_][A-Za-z0-9_.-]*)|[^@]+\\.tar(\\.gz)?",
+                    "REGISTRY/NAME:TAG such as docker.io/library/nginx:1, REGISTRY/NAME@sha256:DIGEST, or an archive that ends with .tar or .tar.gz");
 
     private static final Text HOST_PATTERN =
             new Text(
@@ -217,6 +217,10 @@ final class ApplicationGrammar {
                             "image",
                             IMAGE,
                             "Runs an OCI image with Podman, from a registry or a local archive."),
+                    optional(
+                            "docker-compatible",
+                            new Flag(),
+                            "Gives the image the users, the ports and the arguments that Docker would. Default: false."),
                     optional(
                             "limits",
                             LIMITS,

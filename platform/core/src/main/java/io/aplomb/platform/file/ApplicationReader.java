@@ -25,6 +25,8 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
     /** The names of other sections of the generated haproxy.cfg. */
     private static final Set<String> RESERVED = Set.of("entry", "database", "cache", "origin");
 
+    private static final String DOCKER = "docker-compatible";
+
     static final int MAX_PORT = 65_535;
 
     /**
@@ -130,6 +132,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         allowOnlyWith(kind, "dependencies", "command", "php");
         List.of("release", "mask", "workers", "jobs", "static")
                 .forEach(key -> allowOnlyWith(kind, key, "command", "php", "image"));
+        allowOnlyWith(kind, DOCKER, "image");
         allowOnlyWith(kind, "static-port", "command", "image");
         allowOnlyWith(kind, "files", "command", "php", "agent");
         List.of("environment", "limits", "shared", "scratch")
@@ -157,7 +160,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         boolean startedAsRoot = value.has("service") || value.has("agent");
         return value.text("user")
                 .map(Account::existing)
-                .orElse(startedAsRoot ? Account.ROOT : Account.of(name));
+                .orElse(startedAsRoot ? Account.ROOT : Account.of(name, value.flag(DOCKER, false)));
     }
 
     private List<String> databases(Optional<String> usual) {
@@ -229,7 +232,10 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         }
         if (value.has("image")) {
             return new Program.Image(
-                    value.text("image").orElse(""), value.text("command"), environment);
+                    value.text("image").orElse(""),
+                    value.text("command"),
+                    environment,
+                    value.flag(DOCKER, false));
         }
         if (value.has("agent")) {
             return new Program.Agent(
@@ -246,7 +252,7 @@ record ApplicationReader(YamlReader yaml, String name, Value value) {
         Optional<Value> tomcat = value.get("tomcat");
         return Stream.of(
                         value.get("files"),
-                        value.get("image").filter(image -> !image.text().contains("@")),
+                        value.get("image").filter(image -> Program.Image.isArchive(image.text())),
                         tomcat.flatMap(each -> each.get("war")),
                         tomcat.flatMap(each -> each.get("home"))
                                 .filter(home -> !home.text().startsWith("/")))

@@ -72,14 +72,30 @@ public sealed interface Program {
     /**
      * An OCI image, run by Podman.
      *
-     * @param source a name with a digest, or the local path of an archive
-     * @param line a shell command that replaces the image's own
+     * @param source a name with a tag or a digest, or the local path of an archive
+     * @param line a command that replaces the image's own
+     * @param isDockerCompatible whether it gets the users, the ports and the arguments that Docker
+     *     would give it
      */
-    record Image(String source, Optional<String> line, Map<String, String> environment)
+    record Image(
+            String source,
+            Optional<String> line,
+            Map<String, String> environment,
+            boolean isDockerCompatible)
             implements WithCommands {
+        /** Returns whether a value of the key {@code image} is a local path. */
+        public static boolean isArchive(String source) {
+            return source.matches("[^@]+\\.tar(\\.gz)?");
+        }
+
         /** Returns whether the image is copied to the machines, and not pulled by them. */
         public boolean isArchive() {
-            return !source.contains("@");
+            return isArchive(source);
+        }
+
+        /** Returns whether the registry decides which image it is. */
+        public boolean isTagged() {
+            return !isArchive() && !source.contains("@");
         }
 
         @Override

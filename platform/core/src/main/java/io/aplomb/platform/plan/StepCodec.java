@@ -60,7 +60,8 @@ final class StepCodec {
                             .setCreateAccount(
                                     RunProto.Step.Account.newBuilder()
                                             .setName(it.name())
-                                            .setId(it.id().orElseThrow()));
+                                            .setId(it.id().orElseThrow())
+                                            .setHasRange(it.hasRange()));
             case Step.Upload it -> out.setMachine(it.machine()).setUpload(write(it.artifact()));
             case Step.RunBuild(String machine, Build it) ->
                     out.setMachine(machine)
@@ -113,7 +114,8 @@ final class StepCodec {
                             it.getMachine(),
                             new Account(
                                     it.getCreateAccount().getName(),
-                                    OptionalInt.of(it.getCreateAccount().getId())));
+                                    OptionalInt.of(it.getCreateAccount().getId()),
+                                    it.getCreateAccount().getHasRange()));
             case UPLOAD -> new Step.Upload(it.getMachine(), read(it.getUpload()));
             case RUN_BUILD -> new Step.RunBuild(it.getMachine(), read(it.getRunBuild()));
             case KIND_NOT_SET -> throw new IllegalArgumentException("a step of a later version");

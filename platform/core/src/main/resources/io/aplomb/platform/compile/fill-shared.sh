@@ -1,14 +1,33 @@
 #!/bin/bash
-# fill-shared.sh APPLICATION FILES SHARED
+# fill-shared.sh APPLICATION FILES SHARED [owners]
 #
 # Runs in a release. It creates the shared directories in FILES, and copies into them what the release has brought. A file that the
 # application has changed or deleted stays as it is. The hashes of the files that earlier runs have seen tell these cases apart.
+# With 'owners', it runs as root of a container, and keeps the owners and the modes that the image has.
 set -efu -o pipefail
 export PATH=/usr/bin:/bin LC_ALL=C
 files=$2 record=$2/.aplomb-brought.$1
 
-for path in $3; do mkdir -p "$files/$path"; done
-cd ../.brought
+keep=() brought=../.brought
+if [ -n "${4-}" ]; then
+  keep=('--preserve=mode,ownership') brought=brought
+  touch "$record.partial"
+  chown 1:1 "$record.partial" || {
+    echo "the shared files refuse the users of an image; run 'gluster volume set files features.acl off' on a server, and reboot the servers one at a time" >&2
+    exit 1
+  }
+  rm "$record.partial"
+fi
+
+# directory NAME TARGET
+directory() {
+  [ ! -d "$2" ] || return 0
+  mkdir -p "$2"
+  [ ${#keep[@]} = 0 ] || [ ! -d "$1" ] || { chown --reference "$1" "$2" && chmod --reference "$1" "$2"; }
+}
+
+cd $brought
+for path in $3; do directory "$path" "$files/$path"; done
 [ -n "$(ls -A)" ] || exit 0
 
 # Each entry has 64 characters, two spaces and a name. Only files have a hash.
@@ -26,7 +45,7 @@ fi
 
 # put FILE TARGET: a reader finds the former file or the whole new one.
 put() {
-  cp -P --remove-destination "$1" "$record.partial"
+  cp -P "${keep[@]}" --remove-destination "$1" "$record.partial"
   [ -L "$1" ] || chmod u+w "$record.partial"
   mkdir -p "${2%/*}"
   mv -T "$record.partial" "$2"
@@ -41,7 +60,7 @@ while IFS= read -r -d '' entry; do
     if [ -e "$target" ] || [ -L "$target" ]; then
       continue
     elif [ -d "$name" ] && [ ! -L "$name" ]; then
-      mkdir -p "$target"
+      directory "$name" "$target"
     else
       put "$name" "$target"
     fi

@@ -102,7 +102,7 @@ class RunValueTest {
                         new Task("web", "build", Map.of("command", "make")));
         List<Step> steps =
                 List.of(
-                        new Step.CreateAccount("n1", Account.of("web")),
+                        new Step.CreateAccount("n1", Account.of("web", false)),
                         new Step.Upload("n1", ARTIFACT),
                         new Step.RunBuild("n1", build));
 

@@ -10,6 +10,7 @@ import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.file.KeptDatabases;
+import io.aplomb.platform.file.PinnedImages;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Account;
 import io.aplomb.platform.model.Application;
@@ -237,10 +238,12 @@ public record Source(
     }
 
     /**
-     * Returns a copy in which the applications keep the databases that they have in a cluster, if
-     * there is one.
+     * Returns a copy in which the applications keep the databases and the images that they have in
+     * a cluster, if there is one.
+     *
+     * @param again the applications whose tags are to be resolved again
      */
-    public Source keepingDatabases(Cluster cluster) throws IOException {
+    public Source keeping(Cluster cluster, Set<String> again) throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         // A cluster without resources may still be forming, and then cannot be read.
         ClusterOverview overview = snapshot.cluster();
@@ -250,12 +253,23 @@ public record Source(
                         : cluster.local().read(RunValue.REVISIONS).all();
         Optional<Platform> former =
                 applied.isEmpty() ? Optional.empty() : applied.getLast().site(snapshot.self());
-        return former.isEmpty() ? this : keepingDatabases(former.get());
+        return former.isEmpty() ? this : keeping(former.get(), again);
     }
 
-    /** Returns a copy whose text has the {@link KeptDatabases}. The user's file is not changed. */
-    public Source keepingDatabases(Platform former) throws IOException {
-        String text = new KeptDatabases(former).addedTo(parsed);
+    /**
+     * Returns a copy whose text has the {@link KeptDatabases}, and the {@link PinnedImages} of a
+     * former platform. The user's file is not changed.
+     */
+    public Source keeping(Platform former, Set<String> again) throws IOException {
+        Map<String, String> digests =
+                new HashMap<>(PinnedImages.kept(former, contents().main()).digests());
+        digests.keySet().removeAll(again);
+        return withText(
+                new PinnedImages(digests).addedTo(new KeptDatabases(former).addedTo(parsed)));
+    }
+
+    /** Returns a copy with an amended text. */
+    Source withText(String text) throws IOException {
         if (text.equals(parsed.text())) {
             return this;
         }

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -223,7 +224,7 @@ public final class PlatformBackup implements AutoCloseable {
      */
     public Source source(String file) throws IOException {
         return Files.exists(Path.of(file))
-                ? source.withFile(file).keepingDatabases(source.contents().main())
+                ? source.withFile(file).keeping(source.contents().main(), Set.of())
                 : source;
     }
 
@@ -242,14 +243,14 @@ public final class PlatformBackup implements AutoCloseable {
                         other.lists(),
                         other.facts(),
                         other.isChecked())
-                .keepingDatabases(source.contents().main());
+                .keeping(source.contents().main(), Set.of());
     }
 
     /** Returns the differences between the platform file in the backup and another. */
     String difference(String file) throws IOException {
         return TextDifference.of(
                 source.parsed().text(),
-                source.withFile(file).keepingDatabases(source.contents().main()).parsed().text(),
+                source.withFile(file).keeping(source.contents().main(), Set.of()).parsed().text(),
                 "backup",
                 file);
     }

@@ -12,6 +12,7 @@ import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.DaemonCluster;
 import io.aplomb.platform.apply.Observer;
 import io.aplomb.platform.apply.OtherSite;
+import io.aplomb.platform.apply.Registries;
 import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.apply.Selection;
 import io.aplomb.platform.apply.Source;
@@ -110,17 +111,19 @@ public record PlatformCommands(
         return source.compileHere(site);
     }
 
-    private Source source(Arguments command) throws IOException {
+    private Source source(Arguments command) throws IOException, InterruptedException {
         Source source =
                 checkedFor(
                         command,
                         command.has(PlatformSpec.BUNDLE)
                                 ? bundle(command)
                                 : Source.open(PlatformSpec.file(command)));
-        return command.has(PlatformSpec.OFFLINE)
-                        || !Files.exists(StateDirectory.of(environment).socket())
-                ? source
-                : source.keepingDatabases(cluster());
+        if (command.has(PlatformSpec.OFFLINE)) {
+            return source;
+        } else if (Files.exists(StateDirectory.of(environment).socket())) {
+            source = source.keeping(cluster(), PlatformSpec.choice(command).again());
+        }
+        return command.name().matches("plan|apply") ? Registries.resolved(source) : source;
     }
 
     /**
@@ -382,7 +385,7 @@ public record PlatformCommands(
         if (command.has(PlatformSpec.LAB_DIRECTORY)) {
             LabControl power = labs.apply(Path.of(command.value(PlatformSpec.LAB_DIRECTORY, "")));
             Cluster first = power.cluster(source.contents().main().nodes().getFirst());
-            Source applied = source.keepingDatabases(first);
+            Source applied = source.keeping(first, Set.of());
             Optional<Platform> recovery = applied.contents().recovery();
             return new Drill(
                     first,

@@ -23,8 +23,13 @@ final class Accounts {
     private Accounts() {}
 
     /** Returns whether {@link #create} has nothing to do. */
-    static boolean exists(String name, int id) throws IOException {
-        return !SystemAccount.canSwitch() || (hasUser(name, id) && HomeDirectory.of(name).exists());
+    static boolean exists(String name, int id, boolean hasRange) throws IOException {
+        return !SystemAccount.canSwitch()
+                || (hasUser(name, id)
+                        && HomeDirectory.of(name).exists()
+                        && (!hasRange
+                                || (SubordinateIds.USERS.has(name, id)
+                                        && SubordinateIds.GROUPS.has(name, id))));
     }
 
     private static boolean hasUser(String name, int id) {
@@ -34,12 +39,14 @@ final class Accounts {
     }
 
     /**
-     * Creates what is missing of an account without a password, its group and its home directory.
+     * Creates what is missing of an account without a password, its group, its home directory and
+     * its subordinate IDs.
      *
      * @throws IOException if the name or the number belongs to another account or group
      */
-    static synchronized void create(String name, int id) throws IOException, InterruptedException {
-        if (exists(name, id)) {
+    static synchronized void create(String name, int id, boolean hasRange)
+            throws IOException, InterruptedException {
+        if (exists(name, id, hasRange)) {
             return;
         }
         String number = Integer.toString(id);
@@ -64,6 +71,11 @@ final class Accounts {
                     name);
         }
         home.create(SystemAccount.named(name));
+        for (SubordinateIds ids : List.of(SubordinateIds.USERS, SubordinateIds.GROUPS)) {
+            if (hasRange && !ids.has(name, id)) {
+                run(ids.addition(name, id));
+            }
+        }
     }
 
     private static void run(String... command) throws IOException, InterruptedException {

@@ -50,10 +50,13 @@ final class LocalSystem {
             return true;
         }
         if (sign.startsWith(Requirement.USER)) {
-            String[] account = sign.substring(Requirement.USER.length()).split(":", 2);
+            String[] account = sign.substring(Requirement.USER.length()).split(":", 3);
             return account.length == 1
                     ? UserDatabase.user(account[0]).isPresent()
-                    : Accounts.exists(account[0], Integer.parseInt(account[1]));
+                    : Accounts.exists(
+                            account[0],
+                            Integer.parseInt(account[1]),
+                            sign.endsWith(Requirement.RANGE));
         }
         if (sign.startsWith(Requirement.PACKAGE)) {
             String script = "sign=$1; if %s; then echo yes; fi".formatted(Requirement.PACKAGE_TEST);

@@ -181,7 +181,7 @@ public record MachineClient(Transport transport, String machine, String holder) 
 
     record UploadEnd(String digest, String series, Bytes index) {}
 
-    record NewAccount(String name, int id) {}
+    record NewAccount(String name, int id, boolean hasRange) {}
 
     record Ownership(Path directory, List<String> accounts, boolean restored) {}
 
@@ -333,7 +333,10 @@ public record MachineClient(Transport transport, String machine, String holder) 
 
     /** Creates an application's own account, unless it exists. */
     public void createAccount(Account account) throws IOException {
-        transport.run(machine, ACCOUNT, new NewAccount(account.name(), account.id().orElseThrow()));
+        transport.run(
+                machine,
+                ACCOUNT,
+                new NewAccount(account.name(), account.id().orElseThrow(), account.hasRange()));
     }
 
     /**

@@ -49,7 +49,8 @@ public final class PlatformService implements DaemonService {
                 .onVoid(MachineClient.PRUNE, kept -> releases.prune(Set.copyOf(List.of(kept))))
                 .onVoid(
                         MachineClient.ACCOUNT,
-                        account -> Accounts.create(account.name(), account.id()))
+                        account ->
+                                Accounts.create(account.name(), account.id(), account.hasRange()))
                 .onVoid(MachineClient.OWN, LocalSystem::own)
                 .onVoid(MachineClient.CREATE_FILE, LocalSystem::createFile)
                 .onVoid(MachineClient.SECRET_FILE, LocalSystem::createSecretFile)

@@ -51,6 +51,11 @@ Runs a command on a schedule, on the node that has the resource. A failed run ca
       <shortdesc lang="en">Denied ports</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="port_rules" unique="0" required="0">
+      <longdesc lang="en">As for aplomb:Process.</longdesc>
+      <shortdesc lang="en">Replaced ports</shortdesc>
+      <content type="string"/>
+    </parameter>
     <parameter name="oom_score_adj" unique="0" required="0">
       <longdesc lang="en">As for aplomb:Process.</longdesc>
       <shortdesc lang="en">Oom score adj</shortdesc>

@@ -53,7 +53,7 @@ final class FakePlatform {
         cluster.log.clear();
         Source source =
                 Source.read(Files.writeString(directory.resolve("platform.yaml"), yaml).toString())
-                        .keepingDatabases(cluster);
+                        .keeping(cluster, Set.of());
         Applier.Options options =
                 new Applier.Options(
                         each -> confirmsAll || confirmed.contains(each.name()),

@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,7 @@ class KeptDatabasesTest {
         Path file = Files.writeString(directory.resolve("platform.yaml"), TWO);
         Path bundle = directory.resolve("bundle");
         try (OutputStream out = Files.newOutputStream(bundle)) {
-            Source.read(file.toString()).keepingDatabases(platform.cluster).writeBundle(out);
+            Source.read(file.toString()).keeping(platform.cluster, Set.of()).writeBundle(out);
         }
 
         Platform restored = Source.readBundle(bundle).contents().main();

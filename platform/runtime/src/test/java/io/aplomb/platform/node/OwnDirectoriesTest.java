@@ -58,7 +58,12 @@ class OwnDirectoriesTest {
 
     private OwnDirectories directories(Path release) {
         return new OwnDirectories(
-                "web", SystemAccount.current().name(), release.toString(), files.toString(), paths);
+                "web",
+                SystemAccount.current().name(),
+                release.toString(),
+                files.toString(),
+                paths,
+                false);
     }
 
     private Path deploy(String script) throws Exception {

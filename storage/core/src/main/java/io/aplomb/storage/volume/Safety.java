@@ -26,6 +26,13 @@ public final class Safety {
     public static final Map<String, String> TLS_OPTIONS =
             Map.of("client.ssl", "on", "server.ssl", "on");
 
+    /**
+     * The option that leaves the check of permissions to the kernel of each client, which makes it
+     * anyway. A brick knows no user namespaces, and would refuse root of a container its own files.
+     * Bricks read it only when they start.
+     */
+    public static final Map<String, String> CLIENT_PERMISSIONS = Map.of("features.acl", "off");
+
     static final String PING_TIMEOUT = "network.ping-timeout";
     static final String FAVORITE_CHILD = "cluster.favorite-child-policy";
 

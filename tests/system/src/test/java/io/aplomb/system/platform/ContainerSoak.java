@@ -135,7 +135,8 @@ class ContainerSoak {
                         former.account(),
                         "/",
                         former.files(),
-                        new WritablePaths(List.of("data"), List.of("cache")));
+                        new WritablePaths(List.of("data"), List.of("cache")),
+                        false);
         Map<String, String> save = wanted.save(List.of(former.release())).parameters();
 
         assertThat(application.run("save", save)).contains("left 1 file(s)");
@@ -157,6 +158,64 @@ class ContainerSoak {
         assertThat(directory.resolve("shared/web/data/first")).doesNotExist();
         assertThat(release.resolve(Files.readString(release.resolve(OwnDirectories.LEFT)).strip()))
                 .hasContent("b");
+    }
+
+    @Test
+    void imageThatStartsAsRoot_changesItsUser_andFindsItsUsualPorts() throws Exception {
+        shell(
+                "usermod --add-subuids 1879048192-1879113727 --add-subgids 1879048192-1879113727 nobody");
+        try {
+            application =
+                    new LocalApplication(
+                            directory,
+                            """
+                            image: web.tar, user: nobody, docker-compatible: true, shared: [/data, /www], scratch: /, \
+                            command: "sh -c 'httpd -p 22 -h /www && httpd -p 23456 -h /www && exec httpd -f -p 80 -u 33 -h /www'", \
+                            release: "A=b exec sh -c 'busybox chown 44 /data/first; echo $A $PORT; busybox wget -qO- 127.0.0.1'"\
+                            """);
+            assertThat(build("build")).doesNotContain("exited");
+            assertThat(
+                            application.run(
+                                    "fill",
+                                    application
+                                            .desired()
+                                            .directories()
+                                            .getFirst()
+                                            .fill()
+                                            .parameters()))
+                    .isEmpty();
+            var _ = application.startServer();
+
+            assertThat(application.get("/")).endsWith("page\n");
+            assertThat(
+                            application.run(
+                                    "release",
+                                    application
+                                            .desired()
+                                            .releases()
+                                            .getFirst()
+                                            .task()
+                                            .parameters()))
+                    .isEqualTo("b 1\npage\n");
+            assertThat(
+                            Files.getAttribute(
+                                    directory.resolve("shared/web/www/index.html"), "unix:uid"))
+                    .isEqualTo(1879048192 + 32);
+            assertThat(Files.getAttribute(directory.resolve("shared/web/data/first"), "unix:uid"))
+                    .isEqualTo(1879048192 + 43);
+            shell("ss -Hltn 'sport = 23456' | grep %lo:");
+            application.stopAll();
+
+            application =
+                    new LocalApplication(directory, "image: web.tar, user: nobody, scratch: /data");
+            shell("rm -r releases/*");
+            assertThat(build("plain")).doesNotContain("exited");
+            var _ = application.startServer();
+            assertThat(application.get("/")).endsWith("page\n");
+        } finally {
+            // usermod refuses this while any process of the account runs.
+            shell("sed -i /^nobody:1879048192:/d /etc/subuid /etc/subgid");
+        }
     }
 
     @Test

@@ -199,6 +199,7 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         if (!definition.started()) {
             gluster.set(name, Safety.missingOptions(definition));
             gluster.set(name, Safety.TLS_OPTIONS);
+            gluster.set(name, Safety.CLIENT_PERMISSIONS);
             gluster.set(name, Tuning.missingOptions(definition));
             gluster.change("start", name, List.of());
         }
