@@ -1,4 +1,4 @@
-"""A user of Strapi, DokuWiki or WordPress, who logs in once and uploads files. The state is in the working directory.
+"""A user of Strapi, DokuWiki, WordPress or one of the notebooks in platform/projects, who logs in once and uploads files. The state is in the working directory.
 
   client.py APPLICATION login | upload COUNT | check | check-files
 """
@@ -78,7 +78,18 @@ class WordPress:
         return urllib.parse.urlsplit(json.loads(call("/?rest_route=/wp/v2/media", text.encode(), headers))["source_url"]).path
 
 
-application = {"strapi": Strapi, "dokuwiki": DokuWiki, "wordpress": WordPress}[sys.argv[1]]()
+class Notebook:
+    def login(self):
+        form("/login", name="ada", password=PASSWORD)
+
+    def is_logged_in(self):
+        return call("/me") == "ada"
+
+    def upload(self, name, text):
+        return call("/files/" + name.removesuffix(".txt"), text.encode(), {"Content-Type": "text/plain"})
+
+
+application = {"notebook": Notebook, "strapi": Strapi, "dokuwiki": DokuWiki, "wordpress": WordPress}[sys.argv[1]]()
 action = sys.argv[2]
 if action == "login":
     application.login()

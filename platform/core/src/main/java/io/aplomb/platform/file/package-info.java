@@ -1,4 +1,4 @@
-/** The language of platform files: its grammar, its reader, its JSON Schema and its templates. */
+/** The language of platform files: its grammar, its reader and its JSON Schema. */
 @NullMarked
 package io.aplomb.platform.file;
 

@@ -72,7 +72,7 @@ public record PlatformCommands(
                                 + Distributions.OPTION);
             }
             return switch (command.command().getFirst()) {
-                case "init" -> new InitCommand(in, out).run(command);
+                case "init" -> new InitCommand(in, out, environment).run(command);
                 case "plan" -> plan(command);
                 case "apply" -> apply(command);
                 case "app" -> new AppCommands(cluster(), environment, in, out, err).run(command);

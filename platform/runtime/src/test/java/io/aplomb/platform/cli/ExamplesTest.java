@@ -316,7 +316,6 @@ class ExamplesTest {
                 "alerts",
                 "network",
                 "sites",
-                "recipes",
                 "maintenance"
             })
     void sectionsOfAGuide_compile(String guide) throws IOException {

@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands on a computer that is not a machine of the platform. */
 class PlatformCommandsTest {
@@ -112,115 +114,96 @@ class PlatformCommandsTest {
 
     @Test
     void init_asksUntilTheAnswersAreValid_andPlanReadsItsFile() throws IOException {
-        String answers =
-                "Shop!\nshop\na=192.0.2.1 b=192.0.2.2, c=192.0.2.3\n192.0.2.100\n\nserver --motd 'a: b'\n\n\n\n\n/health\n\n\nnone\nwebhook\n/mnt/backups\n";
-
-        assertThat(run(answers, "init")).as(printed()).isZero();
-
-        assertThat(file())
-                .hasContent(
-                        """
-                        name: shop
-                        machines:
-                          a: 192.0.2.1
-                          b: 192.0.2.2
-                          c: 192.0.2.3
-                        entry: {address: 192.0.2.100, tls: none}
-                        applications:
-                          web:
-                            command: 'server --motd ''a: b'''
-                            port: 8080
-                            health: /health
-                        database: {engine: postgresql, tune: true}
-                        alerts: {webhook: '{secret:webhook-url}'}
-                        backups: {to: /mnt/backups}
-                        """);
-        assertThat(run("", "plan", "--offline")).isZero();
-        assertThat(printed())
-                .contains(
-                        "moves by ARP",
-                        "start web-b-8080",
-                        "ask for the secret webhook-url",
-                        "a has not been checked; it needs the program useradd, the program server, the package postgresql");
-    }
-
-    @Test
-    void init_withTheAnswersOfTheGuide_writesItsFile() throws IOException {
-        Path root = ProjectDirectory.root();
-        Files.createDirectory(directory.resolve("site"));
-        List<String> dialogue =
-                Files.readAllLines(root.resolve("docs/getting-started/platform.md")).stream()
-                        .dropWhile(line -> !line.equals("laptop$ aplomb init"))
-                        .skip(1)
-                        .takeWhile(line -> !line.equals("```"))
-                        .toList();
-        StringBuilder answers = new StringBuilder();
-        StringBuilder questions = new StringBuilder();
-        for (String line : dialogue) {
-            int colon = (line + " ").lastIndexOf(": ");
-            questions.append(line, 0, colon).append(": ");
-            answers.append(line.substring(colon + 1)).append('\n');
-        }
-
-        assertThat(run(answers.toString(), "init")).as(printed()).isZero();
-
-        assertThat(printed()).startsWith(questions + "Wrote");
-        assertThat(run("", "plan", "--offline")).isZero();
-        assertThat(printed())
-                .contains(
-                        "generate the secret wordpress-key",
-                        "ask for the secret wordpress-password")
-                .doesNotContain("says nothing");
-        assertThat(file())
-                .hasSameTextualContentAs(root.resolve("examples/platforms/wordpress/first.yaml"));
-    }
-
-    @Test
-    void init_forAnImageOnFiveMachines_writesItsVariablesAndItsUploads() throws IOException {
-        Files.createFile(directory.resolve("shop.tar"));
+        Path compose =
+                Files.writeString(
+                        directory.resolve("shop.yaml"),
+                        "services: {shop: {image: shop, expose: [3000], volumes: ['data:/data'], environment: {APP_URL: 'http://localhost'}}}");
         String answers =
                 """
-                shop
-                a=192.0.2.1 b=192.0.2.2 c=192.0.2.3 d=192.0.2.4 e=192.0.2.5
+                a=192.0.2.1 b=192.0.2.2
+                a=192.0.2.1 b=192.0.2.2, c=192.0.2.3
                 external
-                image
-                shop.tar
-                shop migrate
-                /app/uploads, /data
-                URL=http://shop.example/?a=b EMPTY= API_KEY
-
-
-                none
-                none
+                shop.example
+                ops@example.org
                 ops@example.org
                 smtp.example.org:465
                 apikey
-                none
+                /mnt/backups
                 """;
 
-        assertThat(run(answers, "init")).as(printed()).isZero();
+        assertThat(run(answers, "init", "--from", compose.toString())).as(printed()).isZero();
 
+        assertThat(printed()).contains("'a=192.0.2.1 b=192.0.2.2' is not a possible answer");
         assertThat(file())
                 .content()
+                .contains("APP_URL: 'https://shop.example'  # shop.yaml:1")
                 .endsWith(
                         """
-                            image: shop.tar
-                            release: shop migrate
-                            shared: [/app/uploads, /data]
-                            environment:
-                              URL: 'http://shop.example/?a=b'
-                              EMPTY: ''
-                              API_KEY: '{secret:api-key}'
-                            port: 8080
-                            health: /
                         alerts:
                           mail: ops@example.org
                           mail-server: smtp.example.org:465
                           mail-user: apikey
                           mail-password: '{secret:mail-password}'
                           mail-from: ops@example.org
-                        backups: none
+                        backups: {to: /mnt/backups}
                         """);
+        assertThat(run("", "plan", "--offline")).as(printed()).isZero();
+        assertThat(printed())
+                .contains("start shop-single", "the package uidmap", "the package skopeo");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"getting-started/platform.md", "fr/plateforme.md"})
+    void init_withTheAnswersOfTheTutorial_writesItsLines(String page) throws IOException {
+        Path root = ProjectDirectory.root();
+        Path web = Files.createDirectory(directory.resolve("web"));
+        for (String name : List.of("Procfile", "server.py")) {
+            Files.copy(
+                    root.resolve("examples/platforms/portal/web").resolve(name), web.resolve(name));
+        }
+        String tutorial = Files.readString(root.resolve("docs").resolve(page));
+        StringBuilder answers = new StringBuilder();
+        StringBuilder questions = new StringBuilder();
+        tutorial.lines()
+                .dropWhile(line -> !line.startsWith("The machines, as"))
+                .takeWhile(line -> !line.startsWith("Wrote"))
+                .forEach(line -> {
+                    int colon = line.lastIndexOf(": ");
+                    questions.append(line, 0, colon).append(": ");
+                    answers.append(line.substring(colon + 1)).append('\n');
+                });
+
+        assertThat(run(answers.toString(), "init", "--from", web.toString()))
+                .as(printed())
+                .isZero();
+
+        assertThat(printed()).contains(questions + "Wrote");
+        assertThat(tutorial)
+                .contains(
+                        Files.readString(file()).replaceFirst("name: .*", "```yaml\nname: portal")
+                                + "```");
+        assertThat(run("", "plan", "--offline")).isZero();
+    }
+
+    @Test
+    void init_keepsAFileThatTheProjectHas() throws IOException {
+        Files.writeString(
+                directory.resolve("manage.py"), "('DJANGO_SETTINGS_MODULE', 'shop.settings')");
+        Path settings = Files.writeString(directory.resolve("aplomb_settings.py"), "mine");
+
+        assertThat(run("a=192.0.2.1\n\nnone\nwebhook\nnone\n", "init")).as(printed()).isZero();
+
+        assertThat(printed()).contains("as Django", "Kept your aplomb_settings.py");
+        assertThat(settings).hasContent("mine");
+    }
+
+    @Test
+    void init_inADirectoryWithoutAProject_asksNothing() {
+        assertThat(run("a=192.0.2.1\n", "init")).isOne();
+
+        assertThat(printed())
+                .contains("none of these: Rails, Django")
+                .doesNotContain("The machines");
     }
 
     @Test
@@ -232,8 +215,11 @@ class PlatformCommandsTest {
     }
 
     @Test
-    void init_withoutAnswers_writesNothing() {
-        assertThat(run("shop\n", "init")).isOne();
+    void init_withoutAnswers_writesNothing() throws IOException {
+        Files.writeString(directory.resolve("Procfile"), "web: ./server");
+
+        assertThat(run("a=192.0.2.1\n", "init")).isOne();
+        assertThat(printed()).contains("a question has no answer");
         assertThat(file()).doesNotExist();
     }
 }

@@ -1,0 +1,15 @@
+name: Node.js
+if: {package.json: ""}
+unless: {Gemfile requirements.txt pyproject.toml composer.json: ""}
+rules:
+  - unless: {package.json: '"start"\s*:', $web: "", server.js: ""}
+    refuse: package.json has no script 'start'; add one, or a Procfile with a line 'web'
+  - use: npm
+  - if: {package.json: '"build"\s*:'}
+    application: {build: "{{prepare}}{{manager}} run build"}
+  - if: {$inBuild: ""}
+    application: {build: "env NODE_ENV=development {{manager}} {{install}}"}
+  - application: {command: npm start}
+  - use: node-data
+  - if: {"*.js *.mjs src/*.js src/*.ts routes/*.js": '\.get\(\s*["''](?<health>(/api)?/(health|healthz|up))["'']'}
+    application: {health: "{{health}}"}

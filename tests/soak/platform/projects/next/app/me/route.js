@@ -1,0 +1,3 @@
+import { user } from "../../lib/notes";
+
+export const GET = async () => new Response(await user());

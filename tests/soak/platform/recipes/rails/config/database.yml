@@ -1,1 +1,0 @@
-production: {adapter: postgresql}

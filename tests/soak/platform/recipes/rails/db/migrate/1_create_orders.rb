@@ -1,3 +1,0 @@
-class CreateOrders < ActiveRecord::Migration[6.1]
-  def change = create_table(:orders)
-end
