@@ -28,9 +28,9 @@ final class ContainerText {
 
     private ContainerText() {}
 
-    /** Returns the build for an image in a registry. */
+    /** Returns the build for an image in a registry. With the name of the transport, Podman completes a short name as Docker and Skopeo do. */
     static String pull(String reference) {
-        return unpack("pull " + ShellQuoting.quoted(reference));
+        return unpack("pull " + ShellQuoting.quoted("docker://" + reference));
     }
 
     /** Returns the build for an archive on the machine. */

@@ -145,8 +145,8 @@ final class ApplicationGrammar {
 
     private static final Text IMAGE =
             new Text(
-                    "[a-z0-9][a-z0-9.:-]*/([A-Za-z0-9_.:/-]+@sha256:[0-9a-f]{64}|[a-z0-9_./-]+:[A-Za-z0-9_][A-Za-z0-9_.-]*)|[^@]+\\.tar(\\.gz)?",
-                    "REGISTRY/NAME:TAG such as docker.io/library/nginx:1, REGISTRY/NAME@sha256:DIGEST, or an archive that ends with .tar or .tar.gz");
+                    "[a-z0-9][A-Za-z0-9_.:/-]*@sha256:[0-9a-f]{64}|([a-z0-9][a-z0-9.:-]*/)?[a-z0-9][a-z0-9_./-]*:[A-Za-z0-9_][A-Za-z0-9_.-]*|[^@]+\\.tar(\\.gz)?",
+                    "[REGISTRY/]NAME:TAG, [REGISTRY/]NAME@sha256:DIGEST, or an archive that ends with .tar or .tar.gz");
 
     private static final Text HOST_PATTERN =
             new Text(

@@ -89,7 +89,7 @@ class ComposeFileTest {
                             2222: 'shop:2022'  # compose.yaml:12
                         applications:
                           shop:
-                            image: 'docker.io/example/shop:2'  # compose.yaml:2
+                            image: 'example/shop:2'  # compose.yaml:2
                             docker-compatible: true  # compose.yaml:10
                             port: 3000  # compose.yaml:12
                             health: /up  # compose.yaml:13

@@ -135,7 +135,7 @@ public final class ComposeFile {
                     "build and push it, and name it in 'image'; or run 'aplomb init' in the project's directory");
         } else if (!service.image()
                 .matches(
-                        "[a-z0-9][a-z0-9.:-]*/[a-z0-9_./-]+(:\\w[\\w.-]*)?(@sha256:[0-9a-f]{64})?")) {
+                        "([a-z0-9][a-z0-9.:-]*/)?[a-z0-9][a-z0-9_./-]*(:\\w[\\w.-]*)?(@sha256:[0-9a-f]{64})?")) {
             element.get("image")
                     .orElseThrow()
                     .refuse(

@@ -16,12 +16,10 @@ import java.util.stream.Stream;
 /**
  * A service of a Compose file.
  *
- * @param image the name of its image, with the registry and the tag; empty if it has none
+ * @param image the name of its image, with a tag or a digest; empty if it has none
  * @param environment its variables, including those of {@code env_file}
  */
 record Service(String name, Element element, String image, Map<String, Setting> environment) {
-    private static final String DEFAULT_REGISTRY = "docker.io";
-
     static Service read(String name, Element element, ProjectFiles files) {
         Map<String, Setting> environment = new LinkedHashMap<>();
         element.items("env_file").forEach(each -> environment.putAll(envFile(each, files)));
@@ -38,7 +36,7 @@ record Service(String name, Element element, String image, Map<String, Setting> 
         return new Service(
                 name,
                 element,
-                element.get("image").map(Element::text).map(Service::qualified).orElse(""),
+                element.get("image").map(Element::text).map(Service::tagged).orElse(""),
                 Collections.unmodifiableMap(environment));
     }
 
@@ -61,18 +59,8 @@ record Service(String name, Element element, String image, Map<String, Setting> 
         return text.map(it -> item.variables().read(file, it)).orElse(Map.of());
     }
 
-    /** Completes a name as Docker does. */
-    private static String qualified(String image) {
-        String[] parts = image.split("/", 2);
-        boolean hasRegistry = parts.length == 2 && parts[0].matches(".*[.:].*|localhost");
-        String registry = hasRegistry ? parts[0] : DEFAULT_REGISTRY;
-        String path = hasRegistry ? parts[1] : image;
-        return "%s/%s%s%s"
-                .formatted(
-                        registry,
-                        registry.equals(DEFAULT_REGISTRY) && !path.contains("/") ? "library/" : "",
-                        path,
-                        path.contains(":") ? "" : ":latest");
+    private static String tagged(String image) {
+        return image.substring(image.lastIndexOf('/') + 1).contains(":") ? image : image + ":latest";
     }
 
     SourcePosition position() {
