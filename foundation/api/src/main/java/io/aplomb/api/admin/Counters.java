@@ -2,9 +2,9 @@ package io.aplomb.api.admin;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The sequences and the {@code AUTO_INCREMENT} counters of some databases. Immutable.
@@ -68,8 +68,7 @@ public record Counters(List<Counter> all) {
 
     /** Returns those of these counters that are behind others, each at the other's position. */
     public List<Counter> advancedTo(Counters issued) {
-        Map<List<String>, Counter> known = new HashMap<>();
-        issued.all.forEach(counter -> known.put(counter.key(), counter));
+        Map<List<String>, Counter> known = issued.byKey();
         List<Counter> advanced = new ArrayList<>();
         for (Counter counter : all) {
             Counter other = known.get(counter.key());
@@ -78,5 +77,29 @@ public record Counters(List<Counter> all) {
             }
         }
         return advanced;
+    }
+
+    /**
+     * Returns those of these counters that a later state lacks or has reset, as {@code DROP} and
+     * {@code TRUNCATE} do. Nothing shows how far they had come by then.
+     *
+     * @param aheadSteps the numbers by which a recovery itself can put a counter ahead
+     */
+    public Counters resetIn(Counters later, int aheadSteps) {
+        Map<List<String>, Counter> known = later.byKey();
+        return new Counters(
+                all.stream()
+                        .filter(counter -> {
+                            Counter other = known.get(counter.key());
+                            BigInteger issued =
+                                    counter.last.subtract(
+                                            counter.step.multiply(BigInteger.valueOf(aheadSteps)));
+                            return other == null || other.precedes(issued);
+                        })
+                        .toList());
+    }
+
+    private Map<List<String>, Counter> byKey() {
+        return all.stream().collect(Collectors.toMap(Counter::key, counter -> counter));
     }
 }

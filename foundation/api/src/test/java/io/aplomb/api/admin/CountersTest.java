@@ -46,6 +46,23 @@ final class CountersTest {
     }
 
     @Test
+    void resetIn_findsTheDroppedAndTheTruncated_butNotOneThatARecoveryHasAdvanced() {
+        Counters restored =
+                of(
+                        counter("dropped", 40, 1, 999),
+                        counter("truncated", 40, 1, 999),
+                        counter("recovered", 66, 1, 999));
+
+        assertThat(
+                        restored.resetIn(
+                                of(
+                                        counter("truncated", 0, 1, 999),
+                                        counter("recovered", 41, 1, 999)),
+                                32))
+                .isEqualTo(of(counter("dropped", 40, 1, 999), counter("truncated", 40, 1, 999)));
+    }
+
+    @Test
     void margin_followsTheValueAndTheStep_andLeavesASmallColumnItsRoom() {
         long most = Integer.MAX_VALUE;
 

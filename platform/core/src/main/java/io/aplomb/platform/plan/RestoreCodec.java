@@ -19,7 +19,8 @@ final class RestoreCodec {
                         .setPhase(RunProto.RestoreState.Phase.valueOf(state.phase().name()))
                         .addAllStopped(state.stopped())
                         .addAllPages(state.pages())
-                        .setLacksWrites(state.lacksWrites());
+                        .setLacksWrites(state.lacksWrites())
+                        .setUndoing(state.undoing());
         state.goal().map(RestoreCodec::write).ifPresent(out::setGoal);
         state.before().map(RestoreCodec::write).ifPresent(out::setBefore);
         return out.build().toByteString();
@@ -62,7 +63,8 @@ final class RestoreCodec {
                 in.getPagesList(),
                 in.hasGoal() ? Optional.of(read(in.getGoal())) : Optional.empty(),
                 in.hasBefore() ? Optional.of(read(in.getBefore())) : Optional.empty(),
-                in.getLacksWrites());
+                in.getLacksWrites(),
+                in.getUndoing());
     }
 
     private static RestoreGoal read(RunProto.RestoreState.Goal in) {

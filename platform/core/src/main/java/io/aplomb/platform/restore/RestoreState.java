@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param before the state from which that restore set out, and to which an undo returns
  * @param lacksWrites whether that state lacks the database's last writes, because its server was
  *     lost
+ * @param undoing whether the command that holds the applications is an undo
  */
 public record RestoreState(
         Phase phase,
@@ -21,11 +22,18 @@ public record RestoreState(
         List<String> pages,
         Optional<RestoreGoal> goal,
         Optional<RestoreGoal> before,
-        boolean lacksWrites) {
+        boolean lacksWrites,
+        boolean undoing) {
     /** The state of a site that has had no restore. */
     public static final RestoreState NONE =
             new RestoreState(
-                    Phase.ENDED, List.of(), List.of(), Optional.empty(), Optional.empty(), false);
+                    Phase.ENDED,
+                    List.of(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    false);
 
     /** The problem of a site whose restore is running, or has been interrupted. */
     public static final String UNFINISHED =
@@ -60,40 +68,47 @@ public record RestoreState(
     }
 
     /**
-     * Returns why another goal cannot replace that of an interrupted restore. It must restore the
-     * same parts, because only those have been saved, and each of them may have changed.
+     * Returns why another goal cannot replace that of an interrupted restore. It can change only
+     * the parts that have been saved.
      */
     public Optional<String> obstacle(RestoreGoal next) {
-        return goal.filter(_ -> phase == Phase.CHANGING)
-                .filter(last -> !last.covers(next) || !next.covers(last))
+        return before.filter(saved -> phase == Phase.CHANGING && !saved.covers(next))
                 .map(_ ->
-                        "an interrupted restore has begun to change other parts; repeat that, or run: aplomb restore --undo");
+                        "an interrupted restore has saved other parts; repeat that, or run: aplomb restore --undo");
     }
 
     /** Returns the state before more resources are disabled, and more pages are shown. */
-    public RestoreState holding(List<String> resources, List<String> applications) {
+    public RestoreState holding(List<String> resources, List<String> applications, boolean undo) {
         return new RestoreState(
                 phase == Phase.CHANGING ? phase : Phase.HOLDING,
                 Stream.concat(stopped.stream(), resources.stream()).toList(),
                 Stream.concat(pages.stream(), applications.stream()).toList(),
                 goal,
                 before,
-                lacksWrites);
+                lacksWrites,
+                undo);
     }
 
     /** Returns the state before the first change of the data. */
     public RestoreState changing(RestoreGoal next, RestoreGoal saved, boolean incomplete) {
         return new RestoreState(
-                Phase.CHANGING, stopped, pages, Optional.of(next), Optional.of(saved), incomplete);
+                Phase.CHANGING,
+                stopped,
+                pages,
+                Optional.of(next),
+                Optional.of(saved),
+                incomplete,
+                undoing);
     }
 
     /** Returns the state once all parts are restored. */
     public RestoreState starting() {
-        return new RestoreState(Phase.STARTING, stopped, pages, goal, before, lacksWrites);
+        return new RestoreState(Phase.STARTING, stopped, pages, goal, before, lacksWrites, undoing);
     }
 
     /** Returns the state once nothing is held. */
     public RestoreState ended() {
-        return new RestoreState(Phase.ENDED, List.of(), List.of(), goal, before, lacksWrites);
+        return new RestoreState(
+                Phase.ENDED, List.of(), List.of(), goal, before, lacksWrites, false);
     }
 }

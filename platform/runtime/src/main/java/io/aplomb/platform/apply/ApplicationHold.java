@@ -10,10 +10,12 @@ import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.RunValue;
+import io.aplomb.platform.restore.RestoreRequest;
 import io.aplomb.platform.restore.RestoreScope;
 import io.aplomb.platform.restore.RestoreState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,8 @@ record ApplicationHold(Cluster cluster, Consumer<String> out) {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(60);
 
     /** Shows a maintenance page, and stops the instances, the workers and the jobs. */
-    void begin(List<String> applications, byte[] page) throws IOException, InterruptedException {
+    void begin(RestoreRequest request, byte[] page) throws IOException, InterruptedException {
+        List<String> applications = request.applications();
         out.accept("Stopping " + String.join(", ", applications));
         Element cib = new Observer(cluster).cib();
         List<String> all =
@@ -49,7 +52,8 @@ record ApplicationHold(Cluster cluster, Consumer<String> out) {
                                         .anyMatch(text -> MaintenancePages.fits(text, name)))
                         .toList();
         List<String> enabled = all.stream().filter(id -> !Definition.isHeld(cib, id)).toList();
-        cluster.local().update(RunValue.RESTORE, known -> known.holding(enabled, pages));
+        cluster.local()
+                .update(RunValue.RESTORE, known -> known.holding(enabled, pages, request.undo()));
         for (String name : pages) {
             new MaintenanceSwitch(cluster, name).on(page);
         }
@@ -71,8 +75,22 @@ record ApplicationHold(Cluster cluster, Consumer<String> out) {
                 .findFirst();
     }
 
-    /** Starts what is held, and admits the clients once the instances serve. */
-    void end() throws IOException, InterruptedException {
+    /**
+     * Starts what is held, and admits the clients once the instances have been checked. The hold
+     * ends even if some fail, because it refuses the commands that could repair them.
+     *
+     * @return the problems of the instances that do not serve
+     */
+    List<String> end() throws IOException, InterruptedException {
+        List<String> stopped = cluster.local().read(RunValue.RESTORE).stopped();
+        return release(
+                Instance.all(new Observer(cluster).cib()).stream()
+                        .filter(each -> stopped.contains(each.id()))
+                        .toList());
+    }
+
+    /** Like {@link #end}, but waits only for some instances. */
+    List<String> release(List<Instance> awaited) throws IOException, InterruptedException {
         RestoreState state = cluster.local().read(RunValue.RESTORE);
         Element cib = new Observer(cluster).cib();
         for (String id : state.stopped()) {
@@ -80,19 +98,24 @@ record ApplicationHold(Cluster cluster, Consumer<String> out) {
                 cluster.change(new ClusterChange.Enable(id));
             }
         }
-        List<Instance> instances =
-                Instance.all(cib).stream()
-                        .filter(each -> state.stopped().contains(each.id()))
-                        .toList();
-        for (Instance instance : instances) {
+        List<String> problems = new ArrayList<>();
+        List<Instance> healthy = new ArrayList<>();
+        for (Instance instance : awaited) {
             out.accept("Starting " + instance.id());
-            new Instances(cluster, line -> out.accept(Applier.INDENT + line)).start(instance);
+            try {
+                new Instances(cluster, line -> out.accept(Applier.INDENT + line)).start(instance);
+                healthy.add(instance);
+            } catch (IOException unhealthy) {
+                problems.add(
+                        "%s does not serve: %s".formatted(instance.id(), unhealthy.getMessage()));
+            }
         }
-        cluster.await(STATUS_LIMIT, () -> unreached(instances, cib));
+        cluster.poll(STATUS_LIMIT, () -> unreached(healthy, cib)).ifPresent(problems::add);
         for (String name : state.pages()) {
             new MaintenanceSwitch(cluster, name).off();
         }
         cluster.local().update(RunValue.RESTORE, RestoreState::ended);
+        return problems;
     }
 
     private Optional<String> unreached(List<Instance> instances, Element cib) throws IOException {

@@ -30,10 +30,13 @@ record RestorePlanner(Cluster cluster, Platform site) {
         boolean hasFiles =
                 !scope.directories().isEmpty() && !request.kept().contains(RestoreRequest.FILES);
         boolean returns = !request.isLatest();
+        // Galera archives no log, so its latest state would be the backup that this restore makes.
+        boolean isFixed =
+                returns || site.database().filter(it -> it.engine().isGroup()).isPresent();
         return plan(
                 new RestoreGoal(
                         request,
-                        returns ? database : database.map(_ -> request.moment()),
+                        isFixed ? database : database.map(_ -> request.moment()),
                         find(returns && hasFiles, Moment.at(DataOperations.FILES_JOB, timeMs)),
                         Optional.of(Moment.at(DataOperations.STATE_JOB, timeMs))
                                 .filter(_ -> returns && !scope.secrets().isEmpty()),

@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.admin.Counters;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.databases.model.Engine;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.PlatformOperation;
@@ -38,6 +39,9 @@ import java.util.function.Supplier;
  */
 public final class RestoreRun {
     private static final String DATABASE = DataOperations.DATABASE_JOB;
+
+    /** PostgreSQL logs this many numbers of a sequence in advance, and a recovery skips them. */
+    private static final int POSTGRESQL_LOGGED_AHEAD = 32;
 
     private final Cluster cluster;
     private final Options options;
@@ -109,15 +113,23 @@ public final class RestoreRun {
 
     /** Returns to the state before the last restore, except for some more parts. */
     public void undo(List<String> kept) throws CommandFailure, IOException, InterruptedException {
-        requireRestorable();
         RestoreState state = state();
+        if (state.isUnfinished() && !Health.isActive(cluster.snapshot())) {
+            new ApplicationHold(cluster, out).release(List.of());
+            out.accept(
+                    "The restore is cancelled at this standby site. The active site may have a part of it; repeat it there.");
+            return;
+        }
+        requireRestorable();
         Optional<RestoreGoal> interrupted =
                 state.interrupted().filter(goal -> goal.request().undo());
-        if (state.phase() == RestoreState.Phase.HOLDING) {
-            new ApplicationHold(cluster, out).end();
+        if (state.phase() == RestoreState.Phase.HOLDING && !state.undoing()) {
+            new ApplicationHold(cluster, out)
+                    .end()
+                    .forEach(problem -> out.accept("Warning: " + problem));
             out.accept("The restore is cancelled. It had changed nothing.");
         } else if (interrupted.isPresent()) {
-            resume(interrupted.get());
+            resume(interrupted.get().keeping(kept));
         } else {
             RestoreGoal before =
                     state.before()
@@ -163,7 +175,7 @@ public final class RestoreRun {
     private void run(RestorePlan plan) throws CommandFailure, IOException, InterruptedException {
         ApplicationHold hold = new ApplicationHold(cluster, out);
         try {
-            hold.begin(plan.scope().names(), options.page().get());
+            hold.begin(plan.goal().request(), options.page().get());
             change(plan);
         } catch (CommandFailure | IOException failed) {
             String reason = failed instanceof CommandFailure it ? it.reason() : failed.getMessage();
@@ -174,21 +186,23 @@ public final class RestoreRun {
                         failed);
             }
             out.accept("The restore has failed, and has changed nothing: " + reason);
-            hold.end();
+            hold.end().forEach(problem -> out.accept("Warning: " + problem));
             throw new IOException(
-                    reason + "\n  nothing was changed, and the applications run again", failed);
+                    reason + "\n  nothing was changed, and the applications are no longer held",
+                    failed);
         }
         cluster.local().update(RunValue.RESTORE, RestoreState::starting);
         start(plan);
     }
 
     private void start(RestorePlan plan) throws IOException, InterruptedException {
+        List<String> problems;
         try {
-            new ApplicationHold(cluster, out).end();
+            problems = new ApplicationHold(cluster, out).end();
         } catch (IOException failed) {
             throw new IOException(
                     failed.getMessage()
-                            + "\n  the data is restored; to start the applications, repeat the command; to return: aplomb restore --undo",
+                            + "\n  the data is restored; to start the applications, repeat the command",
                     failed);
         }
         out.accept(plan.result());
@@ -199,6 +213,9 @@ public final class RestoreRun {
                                         .formatted(
                                                 JobReport.time(
                                                         before.request().moment().timeMs()))));
+        if (!problems.isEmpty()) {
+            throw new IOException("the data is restored, but " + String.join("\n", problems));
+        }
     }
 
     private void change(RestorePlan plan) throws CommandFailure, IOException, InterruptedException {
@@ -242,7 +259,17 @@ public final class RestoreRun {
                             goal.request().keptSecrets());
         }
         for (Application application : plan.scope().applications()) {
-            release(application);
+            try {
+                release(application);
+            } catch (IOException failed) {
+                if (!goal.request().undo()) {
+                    throw failed;
+                }
+                // The application has run on this data, and no other command could end the hold.
+                out.accept(
+                        "Warning: the release command has failed, so the next apply repeats it: "
+                                + failed.getMessage());
+            }
         }
         advance(plan.releases().isEmpty() ? List.of() : issued);
     }
@@ -319,6 +346,13 @@ public final class RestoreRun {
         } else if (resumed) {
             step("Reading the counters of the state before the restore");
             issued.add(restores.countersAt(before.orElseThrow(), names));
+        }
+        boolean postgresql = site.database().orElseThrow().engine() == Engine.POSTGRESQL;
+        Counters reset =
+                restores.counters(DATABASE, names)
+                        .resetIn(issued.getLast(), postgresql ? POSTGRESQL_LOGGED_AHEAD : 0);
+        if (!reset.all().isEmpty()) {
+            issued.add(reset.withMargin());
         }
         return issued;
     }

@@ -30,8 +30,9 @@ public final class RunLock implements AutoCloseable {
     /** The time for which a holder that has died keeps the lock. It outlasts an election. */
     static final Duration LEASE = Duration.ofSeconds(15);
 
-    /** An interrupted restore may need a lost machine back. */
-    private static final Set<String> DURING_A_RESTORE = Set.of("restore", "machine replace");
+    /** An interrupted restore may need a lost machine back, and its site may become the standby. */
+    private static final Set<String> DURING_A_RESTORE =
+            Set.of("restore", "machine replace", "daemon (ending the backups)");
 
     private static final Duration RENEWAL = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(RunLock.class);

@@ -186,8 +186,10 @@ class RestoreRunTest {
         assertThat(pages()).containsExactly("web");
         assertThatThrownBy(() -> platform.apply(FILE))
                 .hasMessageContaining("a restore has not ended");
-        assertThatThrownBy(() -> restore("files"))
-                .hasMessageContaining("has begun to change other parts");
+
+        run().undo(List.of("files"));
+        assertThat(data.live.values()).containsOnly("late");
+        assertServing();
     }
 
     @Test
@@ -206,6 +208,52 @@ class RestoreRunTest {
 
         assertThat(data.live).isEqualTo(RESTORED);
         assertServing();
+    }
+
+    @Test
+    void releaseCommandThatFails_stopsTheRestore_butNotItsUndo() throws Exception {
+        cluster.applications.blocked = true;
+        assertThatThrownBy(this::restore).hasMessageContaining("stay stopped");
+
+        run().undo(List.of());
+
+        assertThat(data.live.values()).containsOnly("late");
+        assertServing();
+    }
+
+    @Test
+    void instanceThatFailsItsCheck_isReported_andTheHoldEnds() throws Exception {
+        cluster.sick.add("web-n1-8080");
+
+        assertThatThrownBy(this::restore)
+                .hasMessageContaining("the data is restored, but web-n1-8080 does not serve");
+        assertServing();
+    }
+
+    @Test
+    void undo_killedBeforeItsFirstChange_isFinishedByARepetition() throws Exception {
+        restore();
+        cluster.afterChange =
+                change -> {
+                    if (change.equals("save database")) {
+                        throw new FakeCluster.Killed();
+                    }
+                };
+        assertThatThrownBy(() -> run().undo(List.of())).isInstanceOf(FakeCluster.Killed.class);
+        cluster.afterChange = _ -> {};
+
+        run().undo(List.of());
+
+        assertThat(data.live.values()).containsOnly("late");
+    }
+
+    @Test
+    void counterThatATruncationHasReset_skipsItsUnknownNumbers() throws Exception {
+        data.counter = 0;
+
+        restore();
+
+        assertThat(data.counter).isEqualTo(10_040);
     }
 
     @Test

@@ -17,6 +17,17 @@ public record Moment(String job, String backup, long timeMs) {
 
     /** Returns the state that a point restores, with the time that it reaches. */
     public static Moment of(RestorePoint point) {
-        return new Moment(point.job().name(), point.spec(List.of()).backup(), point.untilMs());
+        return point.spec(List.of()).backup().isEmpty()
+                ? at(point.job().name(), point.untilMs())
+                : of(point.job(), point.backup());
+    }
+
+    /** Returns the state in one backup. That of a database has the rows as of its end. */
+    public static Moment of(Job job, Backup backup) {
+        boolean isDatabase = job.settings().source() instanceof Source.Database;
+        return new Moment(
+                job.name(),
+                backup.snapshot(),
+                isDatabase ? backup.finishedAtMs() : backup.untilMs());
     }
 }

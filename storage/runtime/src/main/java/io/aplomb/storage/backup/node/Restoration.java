@@ -8,7 +8,6 @@ import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
-import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.LogChain;
 import io.aplomb.storage.backup.Run;
@@ -137,12 +136,7 @@ record Restoration(RunContext context) {
                                     ? writeCluster(backup, into.get())
                                     : readCluster(backup).applyTo(context.local());
                     case Source.Database _ -> {
-                        Recovery recovery =
-                                new Recovery(
-                                        RunContext.engine(context.local(), job),
-                                        backup,
-                                        request.backup().isEmpty(),
-                                        request.targetMs());
+                        Recovery recovery = recovery(request);
                         yield into.isPresent()
                                 ? restoreDatabase(recovery, into.get().path(), true)
                                 : stageDatabase(recovery);
@@ -176,11 +170,6 @@ record Restoration(RunContext context) {
     /** Implements {@link RestoreAdmin#replaceFiles}. */
     String replaceFiles(Request request, Path directory) throws IOException, InterruptedException {
         Job job = context.job();
-        if (!job.settings().text(JobOption.EXCLUDE).isEmpty()) {
-            throw new IOException(
-                    "the job %s excludes files, which this restore would delete; add: --keep files"
-                            .formatted(job.name()));
-        }
         Backup backup = choose(job, request);
         GuardedDirectory source = context.local().directory(job.settings().source());
         context.task().step("restoring %s from backup %s".formatted(directory, backup.snapshot()));
@@ -223,8 +212,7 @@ record Restoration(RunContext context) {
         Backup backup = choose(context.job(), request);
         BackupEngine engine = RunContext.engine(context.local(), context.job());
         BackupEngine.TableRestore table = engine.table(name);
-        Recovery recovery =
-                new Recovery(engine, backup, request.backup().isEmpty(), request.targetMs());
+        Recovery recovery = recovery(request);
         try (ScratchDirectory scratch = context.scratch()) {
             Path work = scratch.share(engine.account());
             Path data = work.resolve("data");
@@ -244,15 +232,17 @@ record Restoration(RunContext context) {
     /** Recovers a database below a work directory, and returns its data directory. */
     Path recoverInto(Request request, ScratchDirectory scratch, Path work)
             throws IOException, InterruptedException {
-        Recovery recovery =
-                new Recovery(
-                        RunContext.engine(context.local(), context.job()),
-                        choose(context.job(), request),
-                        request.backup().isEmpty(),
-                        request.targetMs());
         Path data = work.resolve("data");
-        String _ = recover(recovery, scratch, work, data);
+        String _ = recover(recovery(request), scratch, work, data);
         return data;
+    }
+
+    private Recovery recovery(Request request) throws IOException, InterruptedException {
+        return new Recovery(
+                RunContext.engine(context.local(), context.job()),
+                choose(context.job(), request),
+                request.backup().isEmpty(),
+                request.targetMs());
     }
 
     private static Backup choose(Job job, Request request) throws IOException {

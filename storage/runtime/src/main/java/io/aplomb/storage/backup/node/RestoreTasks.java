@@ -5,6 +5,7 @@ import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
+import io.aplomb.storage.backup.JobOption;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Moment;
 import io.aplomb.storage.backup.RestorePoint;
@@ -106,15 +107,19 @@ final class RestoreTasks {
     private static Moment find(RunContext context, Moment wanted)
             throws IOException, InterruptedException {
         Job job = context.job();
+        if (!job.settings().text(JobOption.EXCLUDE).isEmpty() && job.settings().hasFiles()) {
+            throw new IOException(
+                    "the job %s excludes files, which a restore would delete; add: --keep files"
+                            .formatted(job.name()));
+        }
         if (!wanted.backup().isEmpty()) {
-            Backup backup =
+            return Moment.of(
+                    job,
                     job.find(wanted.backup())
                             .orElseThrow(() ->
                                     new IOException(
                                             "the job %s has no backup %s"
-                                                    .formatted(job.name(), wanted.backup())));
-            return new Moment(
-                    job.name(), backup.snapshot(), Math.max(backup.startedAtMs(), wanted.timeMs()));
+                                                    .formatted(job.name(), wanted.backup()))));
         }
         Optional<RestorePoint> point =
                 RestorePoint.of(
