@@ -1,5 +1,6 @@
 package io.aplomb.linux;
 
+import io.aplomb.base.net.OutgoingRule;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -86,6 +87,16 @@ public record ControlGroup(Path path) {
      */
     public void apply(PortRules rules) throws IOException {
         rules.attach(path);
+    }
+
+    /**
+     * Makes connect(2) and sendmsg(2) fail with EPERM for the TCP and UDP destinations that some
+     * rules refuse, on the sockets that members create.
+     *
+     * @throws IOException as for {@link #denyPorts}
+     */
+    public void limitDestinations(List<OutgoingRule> rules) throws IOException {
+        ConnectFilter.attach(path, rules);
     }
 
     /** Returns the file to which a process writes 0 in order to join the group. */

@@ -20,6 +20,7 @@ final class GroupPrograms {
     // Constants of linux/bpf.h.
     private static final int PROG_LOAD = 5;
     private static final int PROG_ATTACH = 8;
+    private static final int ALLOW_MULTI = 2;
     private static final int ATTRIBUTES_BYTES = 72;
 
     // Opcodes.
@@ -29,13 +30,13 @@ final class GroupPrograms {
 
     private GroupPrograms() {}
 
-    /** Attaches a program to one of a group's hooks. The group keeps it loaded. */
+    /** Attaches a program to one of a group's hooks, after any other. The group keeps it loaded. */
     static void attach(Path group, int type, int hook, long[] code) throws SystemCallException {
         int directory = Descriptors.openRead(group.toString());
         try (Arena arena = Arena.ofConfined()) {
             int program = load(arena, type, hook, code);
             try {
-                call(PROG_ATTACH, arena.allocateFrom(JAVA_INT, directory, program, hook));
+                call(PROG_ATTACH, arena.allocateFrom(JAVA_INT, directory, program, hook, ALLOW_MULTI));
             } finally {
                 Descriptors.close(program);
             }

@@ -1,7 +1,9 @@
 package io.aplomb.cluster.agent;
 
+import io.aplomb.base.net.OutgoingRule;
 import io.aplomb.cluster.watchdog.StopStep;
 import io.aplomb.cluster.watchdog.TargetProcesses;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.ProcessKiller;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.ChildProcess.Termination;
@@ -76,6 +78,7 @@ final class ProcessAgent implements ResourceAgent {
         var _ = program.parameters(context.call());
         var _ = ProcessParameters.deniedPorts(context.call());
         var _ = ProcessParameters.portRules(context.call());
+        var _ = ProcessParameters.outgoing(context.call());
         var _ = ProcessParameters.oomScoreAdj(context.call());
         var _ = LimitsUnit.properties(context.call());
         return ActionResult.DONE;
@@ -145,7 +148,25 @@ final class ProcessAgent implements ResourceAgent {
             group.orElseThrow(() -> new IOException("port_rules needs a control group"))
                     .apply(rules.get());
         }
+        limitDestinations(call, group);
         return group;
+    }
+
+    /** Only in a lab without root, which reaches no other network, may the limit have no effect. */
+    private static void limitDestinations(AgentCall call, Optional<ControlGroup> group)
+            throws IOException {
+        List<OutgoingRule> rules = ProcessParameters.outgoing(call);
+        try {
+            if (!rules.isEmpty() && SystemAccount.canSwitch()) {
+                group.orElseThrow(() -> new IOException("there is no control group"))
+                        .limitDestinations(rules);
+            }
+        } catch (IOException unsupported) {
+            throw new IOException(
+                    "its outgoing connections cannot be limited, which needs control groups of version 2 and eBPF: "
+                            + unsupported.getMessage(),
+                    unsupported);
+        }
     }
 
     /** The program also starts on a machine that cannot enforce this, such as most containers. */

@@ -2,6 +2,7 @@ package io.aplomb.cluster.agent;
 
 import io.aplomb.base.ArgumentLimit;
 import io.aplomb.base.ShellTokenizer;
+import io.aplomb.base.net.OutgoingRule;
 import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.linux.IdMap;
@@ -159,6 +160,20 @@ record ProcessParameters(
         return listen.isEmpty() && connect.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new PortRules(listen, connect));
+    }
+
+    /** Returns the rules for the program's destinations; none if it may use all. */
+    static List<OutgoingRule> outgoing(AgentCall call) throws InvalidParameterException {
+        List<OutgoingRule> rules = new ArrayList<>();
+        for (String each : ShellTokenizer.of(call.parameter("outgoing", ""))) {
+            rules.add(
+                    OutgoingRule.parse(each)
+                            .orElseThrow(() ->
+                                    new InvalidParameterException(
+                                            "outgoing: %s is neither a network nor a port"
+                                                    .formatted(each))));
+        }
+        return rules;
     }
 
     /** Returns the value for the program's oom_score_adj (proc(5)), unless it inherits one. */

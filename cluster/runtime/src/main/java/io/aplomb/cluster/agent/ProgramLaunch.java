@@ -175,6 +175,10 @@ final class ProgramLaunch {
         arguments.addAll(wrapper);
         ProcessParameters.oomScoreAdj(call)
                 .ifPresent(value -> arguments.addAll(List.of("/bin/sh", "-c", ADJUST, value)));
+        if (!ProcessParameters.outgoing(call).isEmpty()) {
+            // A set-user-ID sendmail would hand the mail to a server outside the control group.
+            arguments.addAll(List.of("setpriv", "--no-new-privs", "--"));
+        }
         arguments.addAll(account.commandPrefix());
         if (arguments.isEmpty()) {
             return new Command(executable, program, environment, wanted.directory(), log);

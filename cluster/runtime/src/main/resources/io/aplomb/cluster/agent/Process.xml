@@ -52,6 +52,11 @@ immediately.
       <shortdesc lang="en">Stop signal</shortdesc>
       <content type="string" default="TERM"/>
     </parameter>
+    <parameter name="outgoing" unique="0" required="0">
+      <longdesc lang="en">The only destinations of the program: networks, ports, and refused ports as !PORT, separated by spaces. The first match decides. The program also gains no privileges through set-user-ID files. Needs a control group and eBPF.</longdesc>
+      <shortdesc lang="en">Allowed destinations</shortdesc>
+      <content type="string"/>
+    </parameter>
     <parameter name="denied_ports" unique="0" required="0">
       <longdesc lang="en">The ports that the program cannot bind, separated by spaces. Needs a control group and eBPF.</longdesc>
       <shortdesc lang="en">Denied ports</shortdesc>

@@ -194,6 +194,43 @@ class AgentAccountTest {
         assertThat(Files.readAllLines(own.resolve("bound"))).containsOnly("9472");
     }
 
+    @Test
+    void outgoing_refusesOtherDestinations_byTheFirstRuleThatMatches() throws Exception {
+        assumeTrue(ControlGroup.belowOwn("test").isPresent(), "needs control groups");
+        RequiredTool.path("python3");
+        Files.writeString(
+                own.resolve("connect.py"),
+                """
+                from socket import *
+                for host, port in (("127.0.1.9", 9471), ("127.0.2.9", 9472), ("127.0.2.9", 9471), ("127.0.3.9", 9472), ("127.0.3.9", 9473)):
+                    refused = 0
+                    for family, address in (AF_INET, host), (AF_INET6, "::ffff:" + host):
+                        for kind in SOCK_STREAM, SOCK_DGRAM:
+                            try:
+                                with socket(family, kind) as each:
+                                    each.connect((address, port)) if kind == SOCK_STREAM else each.sendto(b"", (address, port))
+                            except OSError as error:
+                                refused += isinstance(error, PermissionError)
+                    print(host, port, refused)
+                print(open("/proc/self/status").read().split("NoNewPrivs:")[1].split()[0])
+                """);
+        parameters.put("directory", own.toString());
+        parameters.put("command", "python3 connect.py >refused && touch done; exec sleep 1000");
+        parameters.put("health", "test -e done");
+        parameters.put("outgoing", "127.0.1.9 !9471 127.0.2.0/24 2001:db8::/32 9473");
+
+        start();
+
+        assertThat(Files.readAllLines(own.resolve("refused")))
+                .containsExactly(
+                        "127.0.1.9 9471 0",
+                        "127.0.2.9 9472 0",
+                        "127.0.2.9 9471 4",
+                        "127.0.3.9 9472 4",
+                        "127.0.3.9 9473 0",
+                        "1");
+    }
+
     private Path prepareTomcat(String user) throws IOException {
         Path home = top.resolve("home");
         Files.createDirectories(home.resolve("conf"));

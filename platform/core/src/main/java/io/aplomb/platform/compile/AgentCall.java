@@ -7,6 +7,7 @@ import io.aplomb.cluster.controller.SecretReferences;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Deployment;
+import io.aplomb.platform.model.Isolation;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.Valkey;
@@ -364,7 +365,9 @@ record AgentCall(
         return build(result, parameters);
     }
 
+    /** A build downloads its packages, also on a staging platform. */
     private Build build(Artifact result, Map<String, String> parameters) {
+        parameters.remove(Destinations.PARAMETER);
         return new Build(machines, result, new Task(application.name(), Build.TASK, parameters));
     }
 
@@ -433,6 +436,12 @@ record AgentCall(
                         OOM_SCORE_ADJ,
                         "denied_ports",
                         deniedPorts()));
+        platform.staging()
+                .flatMap(Isolation::outgoing)
+                .ifPresent(allowed ->
+                        parameters.put(
+                                Destinations.PARAMETER,
+                                new Destinations(platform).rules(allowed, List.of())));
         return parameters;
     }
 

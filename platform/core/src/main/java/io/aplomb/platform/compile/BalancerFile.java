@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  * @param text empty for a machine without the file
  */
 public record BalancerFile(String text) {
+    /** The name of the ACL with the clients of a staging platform. */
+    static final String STAGING_CLIENT = "staging.client";
+
     private static final Pattern DATA_ROUTE =
             Pattern.compile(
                     "bind 127\\.0\\.0\\.1:(\\d{1,5})\n +server primary (\\S+)\\.promoted\\.aplomb:(\\d{1,5})");
@@ -44,6 +47,11 @@ public record BalancerFile(String text) {
         return values("bind\\s+(?!127\\.|localhost:|\\[?::1]?:)\\S*:(\\d{1,5})\\b").stream()
                 .map(Integer::valueOf)
                 .toList();
+    }
+
+    /** Returns whether it answers only the clients of a staging platform. */
+    public boolean limitsClients() {
+        return text.contains(" unless " + STAGING_CLIENT + "\n");
     }
 
     /** Returns whether it listens on all IPv6 addresses. */

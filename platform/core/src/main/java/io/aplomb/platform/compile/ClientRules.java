@@ -1,9 +1,12 @@
 package io.aplomb.platform.compile;
 
+import io.aplomb.base.net.IpNetwork;
 import io.aplomb.platform.model.ClientPolicy;
+import io.aplomb.platform.model.Isolation;
 import io.aplomb.platform.model.Platform;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The generator of the entry's rules that identify a client and apply its limits. */
 record ClientRules(Platform platform) {
@@ -25,6 +28,7 @@ record ClientRules(Platform platform) {
         if (hasProxies()) {
             lines.addAll(forwardedClient());
         }
+        lines.addAll(stagingLines("http-request deny"));
         String unlessProxy = unlessProxy(true);
         if (policy.requests() > 0) {
             lines.add("http-request track-sc1 " + ADDRESS + ",concat(/requests)" + unlessProxy);
@@ -67,6 +71,23 @@ record ClientRules(Platform platform) {
         return lines;
     }
 
+    /** Returns the rules with which a staging platform refuses all other clients than its own. */
+    private List<String> stagingLines(String refusal) {
+        List<String> lines = new ArrayList<>();
+        for (List<IpNetwork> clients :
+                platform.staging().flatMap(Isolation::clients).stream().toList()) {
+            Stream.concat(
+                            new Destinations(platform).own().stream(),
+                            clients.stream().map(IpNetwork::toString))
+                    .forEach(client ->
+                            lines.add(
+                                    "acl %s src %s"
+                                            .formatted(BalancerFile.STAGING_CLIENT, client)));
+            lines.add(refusal + " unless " + BalancerFile.STAGING_CLIENT);
+        }
+        return lines;
+    }
+
     private String unlessProxy(boolean http) {
         return http && hasProxies() ? " unless trusted.proxy" : "";
     }
@@ -87,7 +108,9 @@ record ClientRules(Platform platform) {
 
     /** Returns the rules of a port that carries no HTTP, which limit only the connections. */
     List<String> tcpLines() {
-        return connectionLines(false);
+        List<String> lines = connectionLines(false);
+        lines.addAll(stagingLines("tcp-request session reject"));
+        return lines;
     }
 
     /** Returns the condition that the client has not used HTTPS, in an entry that has TLS. */

@@ -108,6 +108,7 @@ public record Instance(
     private Map<String, String> portableParameters() {
         Map<String, String> parameters = new HashMap<>(definition.parameters());
         parameters.remove("denied_ports");
+        parameters.remove(Destinations.PARAMETER);
         parameters.replaceAll((_, value) -> value.replace(health.getHost(), ""));
         return parameters;
     }

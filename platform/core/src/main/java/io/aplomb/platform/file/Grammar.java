@@ -363,6 +363,10 @@ final class Grammar {
                             Inheritance.KEY,
                             BASE,
                             "A platform file in the same directory, whose keys this one inherits."),
+                    optional(
+                            StagingReader.KEY,
+                            new Declinable(StagingReader.SECTION),
+                            "The limits of a staging platform, or none. A file that extends a platform has them by default."),
                     required("name", NAME, "The name of the platform and of its cluster."),
                     required("machines", ADDRESSES, "The addresses of the machines, by host name."),
                     optional("witness", MACHINE, "The machine that only votes."),

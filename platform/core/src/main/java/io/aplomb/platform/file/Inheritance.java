@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Present;
 import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
 import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -43,6 +45,11 @@ record Inheritance(
     private static final Pattern NOT_INHERITED =
             Pattern.compile(
                     "name|machines|witness|on-last-replica-lost|backups|alerts|recovery-site|entry\\.(address|ipv6|move|tls)|applications\\.[^.]+\\.spare");
+
+    private static final Pattern BACKGROUND =
+            Pattern.compile(
+                    "applications\\.[^.]+\\.(%s)\\."
+                            .formatted(String.join("|", StagingReader.BACKGROUND)));
 
     private static final Pattern PLACEMENT =
             Pattern.compile("(entry|database|valkey|files|applications\\.[^.]+)\\.on");
@@ -114,7 +121,77 @@ record Inheritance(
                 machines.size() == 1
                         ? Optional.of(machines.getFirst().getKeyNode())
                         : Optional.empty();
-        return merge(yaml, inherited(withDatabaseName(base), "", only), own, 0);
+        Node merged = merge(yaml, inherited(withDatabaseName(base), "", only), own, 0);
+        if (!(merged instanceof MappingNode root)) {
+            return merged;
+        }
+        // A base without machines has only what several real platforms share.
+        boolean extendsPlatform = child(base, "machines").isPresent() || isStaging(base);
+        Node whole =
+                extendsPlatform && child(root, StagingReader.KEY).isEmpty()
+                        ? withStaging(root)
+                        : root;
+        return isStaging(whole) && !isStaging(base)
+                ? withoutBackground(whole, Optional.of(own), "", inheritedKinds(whole))
+                : whole;
+    }
+
+    private static boolean isStaging(Node root) {
+        return child(root, StagingReader.KEY).orElse(null) instanceof MappingNode;
+    }
+
+    private static Node withStaging(MappingNode root) {
+        ScalarNode key =
+                new ScalarNode(
+                        Tag.STR,
+                        true,
+                        StagingReader.KEY,
+                        ScalarStyle.PLAIN,
+                        root.getStartMark(),
+                        root.getStartMark());
+        NodeTuple section = new NodeTuple(key, with(root, List.of()));
+        return with(root, Stream.concat(root.getValue().stream(), Stream.of(section)).toList());
+    }
+
+    private static List<String> inheritedKinds(Node root) {
+        return child(root, StagingReader.KEY)
+                .flatMap(section -> child(section, StagingReader.INHERIT))
+                .stream()
+                .flatMap(kinds ->
+                        kinds instanceof SequenceNode list
+                                ? list.getValue().stream()
+                                : Stream.of(kinds))
+                .map(Inheritance::text)
+                .toList();
+    }
+
+    /**
+     * Removes the jobs and the workers that the file does not name, unless it inherits their kind.
+     *
+     * @param own the file's own part at the same place
+     */
+    private static Node withoutBackground(
+            Node node, Optional<Node> own, String prefix, List<String> kinds) {
+        Matcher list = BACKGROUND.matcher(prefix);
+        boolean filters = list.matches() && !kinds.contains(list.group(1));
+        if (!(node instanceof MappingNode map)
+                || !(filters || prefix.matches("|applications\\.([^.]+\\.)?"))) {
+            return node;
+        }
+        List<NodeTuple> kept = new ArrayList<>();
+        for (NodeTuple each : map.getValue()) {
+            String key = text(each.getKeyNode());
+            Optional<Node> named = own.flatMap(part -> child(part, key));
+            Node value = withoutBackground(each.getValueNode(), named, prefix + key + ".", kinds);
+            boolean emptied =
+                    BACKGROUND.matcher(prefix + key + ".").matches()
+                            && value instanceof MappingNode left
+                            && left.getValue().isEmpty();
+            if ((!filters || named.isPresent()) && !emptied) {
+                kept.add(new NodeTuple(each.getKeyNode(), value));
+            }
+        }
+        return with(map, kept);
     }
 
     /**
@@ -176,7 +253,8 @@ record Inheritance(
             String path = prefix + text(each.getKeyNode());
             if (only.isPresent() && PLACEMENT.matcher(path).matches()) {
                 kept.add(new NodeTuple(each.getKeyNode(), only.get()));
-            } else if (!NOT_INHERITED.matcher(path).matches()) {
+            } else if (!NOT_INHERITED.matcher(path).matches()
+                    && !(path.equals(StagingReader.KEY) && !isStaging(map))) {
                 // The deepest keys that are examined are those of an application.
                 boolean deeper =
                         path.matches("entry|database|valkey|files|applications(\\.[^.]+)?");

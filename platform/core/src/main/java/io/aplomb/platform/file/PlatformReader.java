@@ -203,7 +203,9 @@ public final class PlatformReader {
                         root.get("alerts").map(new AlertsReader(yaml)::read).orElse(Alerts.NONE),
                         network,
                         root.texts("random-secrets"),
-                        link);
+                        link,
+                        new StagingReader(yaml, root).read());
+        new StagingReader(yaml, root).check(platform);
         checkPorts(platform, machines);
         checkPrograms(platform);
         checkSeparation(platform);
@@ -353,7 +355,8 @@ public final class PlatformReader {
                         main.alerts(),
                         network,
                         root.texts("random-secrets"),
-                        link);
+                        link,
+                        main.staging());
         checkPorts(platform, machines);
         checkPrograms(platform);
         return platform;

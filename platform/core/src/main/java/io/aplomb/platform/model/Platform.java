@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param timing the cluster's timing profile
  * @param randomSecrets the applications' secrets whose values are generated, and not asked for
  * @param link the relation to the other site, if there is one
+ * @param staging its limits, if it is a staging platform
  */
 public record Platform(
         String name,
@@ -34,7 +35,8 @@ public record Platform(
         Alerts alerts,
         NetworkAccess network,
         List<String> randomSecrets,
-        Optional<SiteLink> link) {
+        Optional<SiteLink> link,
+        Optional<Isolation> staging) {
     /** The port on which each node serves the metrics of the whole site. */
     public static final int METRICS_PORT = 8405;
 
@@ -136,7 +138,8 @@ public record Platform(
                 network,
                 randomSecrets,
                 link.map(each ->
-                        new SiteLink(each.main(), each.peer(), each.peerAddress(), Map.of())));
+                        new SiteLink(each.main(), each.peer(), each.peerAddress(), Map.of())),
+                staging);
     }
 
     /** Returns the application of a name. */
@@ -164,6 +167,7 @@ public record Platform(
                 alerts,
                 network,
                 randomSecrets,
-                link);
+                link,
+                staging);
     }
 }

@@ -6,6 +6,7 @@ import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.Isolation;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,7 @@ record ClientAccess(Draft draft) {
         }
         ipv6();
         ports();
+        staging();
         installed().forEach(this::certificate);
         Instance.all(draft.observed.cib()).stream()
                 .filter(each -> !each.isFileServer())
@@ -93,6 +95,28 @@ record ClientAccess(Draft draft) {
         } else if (installed().stream().anyMatch(BalancerFile::hasIpv6)
                 && planned().stream().noneMatch(BalancerFile::hasIpv6)) {
             draft.confirm("ipv6", "the site no longer answers through IPv6");
+        }
+    }
+
+    private void staging() {
+        boolean limited = installed().stream().anyMatch(BalancerFile::limitsClients);
+        boolean limits = planned().stream().anyMatch(BalancerFile::limitsClients);
+        if (limits && !limited && installed().stream().anyMatch(each -> !each.ports().isEmpty())) {
+            draft.confirm(
+                    "clients",
+                    "as a staging platform, the site answers only its machines and 'staging.clients'; a real platform needs 'staging: none'");
+        } else if (limited && !limits) {
+            draft.confirm("public", "the staging platform answers every client");
+        }
+        if (draft.desired
+                        .platform()
+                        .staging()
+                        .flatMap(Isolation::clients)
+                        .filter(List::isEmpty)
+                        .isPresent()
+                && !limited) {
+            draft.notes.add(
+                    "this staging platform answers only its own machines; name your addresses in 'staging.clients'");
         }
     }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
+import io.aplomb.platform.compile.Destinations;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LocalFiles;
 import io.aplomb.platform.plan.proto.HistoryProto;
@@ -150,8 +151,9 @@ public record History(List<Release> releases) {
                         Instance.of(cib, application).stream().map(Instance::definition),
                         Background.of(cib, application).stream().map(Background::definition))
                 .forEach(each -> all.put(each.id(), new TreeMap<>(each.parameters())));
-        // These ports depend on the other applications, so a rollback must keep them.
+        // These depend on the other parts of the platform, so a rollback must keep them.
         all.values().forEach(each -> each.remove("denied_ports"));
+        all.values().forEach(each -> each.remove(Destinations.PARAMETER));
         return all;
     }
 

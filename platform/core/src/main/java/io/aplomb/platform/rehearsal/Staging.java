@@ -2,6 +2,7 @@ package io.aplomb.platform.rehearsal;
 
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
+import io.aplomb.platform.model.Isolation;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.PlatformFile;
 import io.aplomb.platform.model.SharedFiles;
@@ -38,10 +39,15 @@ public record Staging(PlatformFile file, PlatformFile production) {
         if (file.recovery().isPresent()) {
             obstacles.add("the file has a recovery site; remove that from a staging platform");
         }
-        if (staging.database().isEmpty() && staging.files().isEmpty()) {
-            obstacles.add("the file has neither a database nor shared files");
+        if (staging.staging().isEmpty()) {
+            obstacles.add(
+                    "the file is not that of a staging platform, which could not reach the customers; add 'staging: {}'");
         }
-        if (staging.files().isPresent()
+        if (staging.database().isEmpty() && !copiesFiles(staging)) {
+            obstacles.add(
+                    "the file has neither a database, nor shared files with 'staging.uploads'");
+        }
+        if (copiesFiles(staging)
                 && !staging.applicationMachines().contains(staging.nodes().getFirst())) {
             obstacles.add(
                     "%s has no shared files; write a machine with an application first in 'machines'"
@@ -49,6 +55,12 @@ public record Staging(PlatformFile file, PlatformFile production) {
         }
         otherDatabase().ifPresent(obstacles::add);
         return List.copyOf(obstacles);
+    }
+
+    /** Returns whether a refresh replaces the shared files of a platform. */
+    public static boolean copiesFiles(Platform staging) {
+        return staging.files().isPresent()
+                && staging.staging().filter(Isolation::uploads).isPresent();
     }
 
     /** An application that production lacks begins with empty databases. */
@@ -84,7 +96,8 @@ public record Staging(PlatformFile file, PlatformFile production) {
         Platform staging = file.main();
         return staging.application(application.name()).isEmpty()
                 && (!Collections.disjoint(application.databases(), staging.databases())
-                        || staging.files().flatMap(SharedFiles::owner).isPresent());
+                        || (copiesFiles(staging)
+                                && staging.files().flatMap(SharedFiles::owner).isPresent()));
     }
 
     /** Returns what the administrator must accept. */
@@ -94,8 +107,11 @@ public record Staging(PlatformFile file, PlatformFile production) {
         all.add(
                 new Plan.Confirmation(
                         staging.name(),
-                        "the databases and the shared files of %s are replaced by a copy from %s"
-                                .formatted(staging.name(), production.main().name())));
+                        "the databases%s of %s are replaced by a copy from %s"
+                                .formatted(
+                                        copiesFiles(staging) ? " and the shared files" : "",
+                                        staging.name(),
+                                        production.main().name())));
         List<String> unmasked =
                 Stream.concat(
                                 staging.applications().stream()

@@ -3,10 +3,13 @@ package io.aplomb.platform.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Diagnostics;
+import io.aplomb.platform.model.Deployment;
+import io.aplomb.platform.model.Platform;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +62,7 @@ class InheritanceTest {
         String written =
                 """
                 name: staging
+                staging: {clients: 198.51.100.0/24}
                 machines: {stage1: 192.0.2.21}
                 entry: {external: true, cache: true}
                 applications:
@@ -74,6 +78,47 @@ class InheritanceTest {
         assertThat(PlatformReader.read("", result.text(), _ -> true, diagnostics))
                 .as(result.text())
                 .contains(result.contents());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'' | true | ''",
+                "'applications: {web: {jobs: null}}' | true | ''",
+                "'staging: {inherit: workers}' | true | ''",
+                "'staging: {inherit: [jobs, workers]}' | true | invoices",
+                "'applications: {web: {jobs: {invoices: {}}}}' | true | invoices",
+                "'applications: {web: {jobs: {own: {command: ./own, schedule: \"0 3 * * *\"}}}}' | true | own",
+                "'staging: none' | false | invoices"
+            })
+    void extendingFile_isStaging_andHasOnlyTheJobsThatItAsksFor(
+            String line, boolean staging, String jobs) {
+        Platform platform =
+                read(PRODUCTION, OWN + line)
+                        .orElseThrow(() -> new AssertionError(diagnostics.render()))
+                        .contents()
+                        .main();
+        assertThat(platform.staging().isPresent()).isEqualTo(staging);
+        assertThat(
+                        platform.applications().getFirst().deployment().jobs().stream()
+                                .map(Deployment.Job::name)
+                                .collect(Collectors.joining()))
+                .isEqualTo(jobs);
+    }
+
+    @Test
+    void baseWithoutMachines_makesNoStagingPlatform_andItsRefusalIsNotInherited() {
+        String common = PRODUCTION.replaceFirst("(?s)name:.*witness: n3\n", "");
+
+        assertThat(read(common, OWN).orElseThrow().contents().main().staging()).isEmpty();
+        assertThat(
+                        read(PRODUCTION + "staging: none\n", OWN)
+                                .orElseThrow()
+                                .contents()
+                                .main()
+                                .staging())
+                .isPresent();
     }
 
     @Test

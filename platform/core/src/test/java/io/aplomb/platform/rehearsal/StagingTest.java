@@ -82,7 +82,15 @@ class StagingTest {
         assertThat(staging(copy).obstacles())
                 .satisfiesExactly(
                         first -> assertThat(first).contains("the repository of my-shop"),
-                        second ->
-                                assertThat(second).contains("write 'name: my_shop' in 'database'"));
+                        second -> assertThat(second).contains("add 'staging: {}'"),
+                        third -> assertThat(third).contains("write 'name: my_shop' in 'database'"));
+    }
+
+    @Test
+    void uploads_areCopiedOnlyOnRequest() {
+        String shared = EXTENDING + "files: {mount: /srv/shared, disk: /srv/bricks}\n";
+
+        assertThat(Staging.copiesFiles(read(shared).main())).isFalse();
+        assertThat(Staging.copiesFiles(read(shared + "staging: {uploads: true}").main())).isTrue();
     }
 }

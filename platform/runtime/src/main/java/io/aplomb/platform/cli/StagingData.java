@@ -20,6 +20,7 @@ import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.rehearsal.Staging;
 import io.aplomb.storage.restic.ScratchDirectory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -183,10 +184,11 @@ record StagingData(DaemonCluster cluster, Platform site, PrintStream out) {
         return new TransferMeter(totalBytes, text -> out.println(Applier.INDENT + text));
     }
 
-    /** Returns the applications' directories, by the names of their entries in the archive. */
+    /** Returns the applications' directories that are copied, by their names in the archive. */
     private Map<String, SharedDirectory> directories() {
         Map<String, SharedDirectory> all = new LinkedHashMap<>();
-        for (SharedFiles files : site.files().stream().toList()) {
+        for (SharedFiles files :
+                site.files().filter(_ -> Staging.copiesFiles(site)).stream().toList()) {
             for (Application application : site.applications()) {
                 all.put(
                         (files.owner().isPresent() ? "files" : "files-" + application.name())

@@ -46,6 +46,11 @@ Runs a command on a schedule, on the node that has the resource. A failed run ca
       <shortdesc lang="en">Log</shortdesc>
       <content type="string"/>
     </parameter>
+    <parameter name="outgoing" unique="0" required="0">
+      <longdesc lang="en">The only destinations of the program: networks, ports, and refused ports as !PORT, separated by spaces. The first match decides. The program also gains no privileges through set-user-ID files. Needs a control group and eBPF.</longdesc>
+      <shortdesc lang="en">Allowed destinations</shortdesc>
+      <content type="string"/>
+    </parameter>
     <parameter name="denied_ports" unique="0" required="0">
       <longdesc lang="en">As for aplomb:Process.</longdesc>
       <shortdesc lang="en">Denied ports</shortdesc>

@@ -82,6 +82,7 @@ record RehearsalSteps(PlatformLab lab, SeparatedApplications platform) {
         Files.writeString(
                 platform.directory().resolve("staging.yaml"),
                 String.join("\n", DocumentedFile.examples(GUIDE, "yaml"))
+                        .replace("staging: {", "staging: {uploads: true, ")
                         .replace("  web:", "  blog: {mask: 'true'}\n  payroll:"));
         String script =
                 """
