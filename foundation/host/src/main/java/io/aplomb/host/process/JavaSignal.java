@@ -15,8 +15,9 @@ final class JavaSignal {
      * Runs {@code action} on a new thread each time the signal arrives.
      *
      * @param name the name without SIG, such as {@code "TERM"}
+     * @return the action that restores the former handler
      */
-    static void handle(String name, Runnable action) {
+    static Runnable handle(String name, Runnable action) {
         try {
             Class<?> handler = Class.forName(HANDLER);
             Object listener =
@@ -30,6 +31,15 @@ final class JavaSignal {
                                 }
                                 return method.invoke(action, arguments);
                             });
+            Object former = set(name, listener);
+            return () -> restore(name, former);
+        } catch (ReflectiveOperationException missing) {
+            throw unsupported(name, missing);
+        }
+    }
+
+    private static void restore(String name, Object listener) {
+        try {
             set(name, listener);
         } catch (ReflectiveOperationException missing) {
             throw unsupported(name, missing);
@@ -47,10 +57,12 @@ final class JavaSignal {
         }
     }
 
-    private static void set(String name, Object listener) throws ReflectiveOperationException {
+    /** Returns the former handler. */
+    private static Object set(String name, Object listener) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Object number = signal.getConstructor(String.class).newInstance(name);
-        signal.getMethod("handle", signal, Class.forName(HANDLER)).invoke(null, number, listener);
+        return signal.getMethod("handle", signal, Class.forName(HANDLER))
+                .invoke(null, number, listener);
     }
 
     private static IllegalStateException unsupported(String name, Exception cause) {

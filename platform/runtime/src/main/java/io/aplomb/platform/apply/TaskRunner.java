@@ -2,6 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.doctor.check.RefusedWrites;
+import io.aplomb.host.process.CaughtInterrupt;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Task;
 import io.aplomb.platform.node.ApplicationClient;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The execution of builds and release commands, whose output is shown as it arrives. */
@@ -19,13 +21,19 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
     /** Longer than the limit that the machine enforces. */
     private static final Duration LIMIT = Duration.ofMinutes(65);
 
+    /** The exit status of a process that SIGINT has ended. */
+    private static final int INTERRUPTED = 130;
+
+    private static final String ENDED_MEANWHILE =
+            "the command has ended by itself, and Ctrl-C has stopped the release";
+
     void build(String machine, Build build) throws IOException, InterruptedException {
         ApplicationClient client = cluster.machine(machine).applications();
         long startUs = lastLineUs(client, build.task());
         client.start(build);
         // Several machines build at the same time.
         new TaskRunner(cluster, line -> progress.accept(machine + ": " + line))
-                .follow(client, build.task(), startUs);
+                .follow(client, build.task(), startUs, () -> false);
         client.complete(build);
     }
 
@@ -78,7 +86,16 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
         long startUs = lastLineUs(client, task);
         client.start(task);
         try {
-            follow(client, task, startUs);
+            if (task.name().equals(Task.RELEASE) && Terminal.exists()) {
+                try (CaughtInterrupt interrupt = new CaughtInterrupt()) {
+                    follow(client, task, startUs, interrupt::take);
+                    if (interrupt.take()) {
+                        throw new IOException(ENDED_MEANWHILE);
+                    }
+                }
+            } else {
+                follow(client, task, startUs, () -> false);
+            }
         } catch (IOException failed) {
             throw new IOException(failed.getMessage() + advice(client, task, startUs), failed);
         }
@@ -104,7 +121,24 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
                 .orElse(0);
     }
 
-    private void follow(ApplicationClient client, Task task, long startUs)
+    /**
+     * Ends a release command after Ctrl-C, if the administrator agrees, and otherwise this process.
+     */
+    private static void askToCancel(ApplicationClient client, Task task) throws IOException {
+        String question =
+                "%nEnd the release command of %s too? It may be half done. [y/N] "
+                        .formatted(task.application());
+        if (!Terminal.ask(question, false).orElse("").strip().matches("(?i)y|yes")) {
+            Runtime.getRuntime().exit(INTERRUPTED);
+        }
+        throw new IOException(
+                client.cancel(task)
+                        ? "the command has been ended; its earlier statements may have been committed"
+                        : ENDED_MEANWHILE);
+    }
+
+    private void follow(
+            ApplicationClient client, Task task, long startUs, BooleanSupplier interrupted)
             throws IOException, InterruptedException {
         AtomicLong shownUs = new AtomicLong(startUs);
         cluster.await(
@@ -120,6 +154,9 @@ record TaskRunner(Cluster cluster, Consumer<String> progress) {
                                             LogQuery.MAX_LINES))) {
                         progress.accept(line.printable());
                         shownUs.set(line.timeUs());
+                    }
+                    if (status.running() && interrupted.getAsBoolean()) {
+                        askToCancel(client, task);
                     }
                     String blocker = status.blocker();
                     if (status.failure().isPresent() && blocker != null) {

@@ -36,6 +36,7 @@ public final class ApplicationService implements DaemonService {
             ValueType.of("releases", History::encode, History::decode);
     static final String HISTORY_NAME = "history";
 
+    private volatile Runnable resumption = () -> {};
     private final OutputLogs output = new OutputLogs(Path.of(LogFiles.OUTPUT));
     private final JobAgent jobs = new JobAgent();
 
@@ -55,6 +56,7 @@ public final class ApplicationService implements DaemonService {
                         releases,
                         secrets,
                         () -> daemon.node().get().flatMap(ApplicationService::engine));
+        resumption = tasks::resumeWatches;
         var _ =
                 operations
                         .onVoid(ApplicationClient.START, tasks::start)
@@ -150,6 +152,11 @@ public final class ApplicationService implements DaemonService {
                         output.start();
                     }
                 });
+    }
+
+    @Override
+    public void caughtUp(ClusterNode node) {
+        resumption.run();
     }
 
     @Override

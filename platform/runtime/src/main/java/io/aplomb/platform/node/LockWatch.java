@@ -33,10 +33,10 @@ final class LockWatch {
 
     private final Login login;
     private final int limitS;
-    private final long startMs = SystemClock.nowMs();
+    private final long startMs;
 
     /** The lowest {@link SchemaSessions#ownId}. A new primary can have lower ones. */
-    private final AtomicLong firstId = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong firstId;
 
     private volatile @Nullable String blocker;
 
@@ -50,14 +50,29 @@ final class LockWatch {
         }
     }
 
-    private LockWatch(Login login, int limitS) {
+    /**
+     * What tells the sessions of a command from earlier ones.
+     *
+     * @param startMs on the monotonic clock, which all processes of one boot share
+     */
+    record Origin(long startMs, long firstId) {}
+
+    /** Creates the watch of a command that has begun, perhaps under an earlier daemon. */
+    LockWatch(Login login, int limitS, Origin origin) {
         this.login = login;
         this.limitS = limitS;
+        this.startMs = origin.startMs;
+        this.firstId = new AtomicLong(origin.firstId);
+    }
+
+    Origin origin() {
+        return new Origin(startMs, firstId.get());
     }
 
     /** Returns the watch of a command that is about to start. It connects to the database. */
     static LockWatch begin(Login login, int limitS) {
-        LockWatch watch = new LockWatch(login, limitS);
+        LockWatch watch =
+                new LockWatch(login, limitS, new Origin(SystemClock.nowMs(), Long.MAX_VALUE));
         try (Connection connection = login.open()) {
             SchemaSessions _ = watch.sessions(connection);
         } catch (SQLException _) {

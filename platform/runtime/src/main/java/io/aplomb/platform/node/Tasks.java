@@ -7,7 +7,9 @@ import io.aplomb.cluster.secret.SecretExpansion;
 import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.databases.model.Engine;
 import io.aplomb.host.account.SystemAccount;
+import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.FileTrees;
+import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.Task;
@@ -16,6 +18,7 @@ import io.aplomb.platform.model.LabPart;
 import io.aplomb.platform.release.WebArchive;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,25 +92,65 @@ record Tasks(
             return;
         }
         watches.remove(task.id());
-        Optional<LockWatch> watch = lockWatch(task);
+        Optional<LockWatch> watch =
+                login(task).map(login -> LockWatch.begin(login, task.lockTimeoutS()));
+        if (watch.isPresent()) {
+            AtomicFile.writeSecret(
+                    Files.createDirectories(watchDirectory()).resolve(task.id()),
+                    Json.write(new Watched(task, watch.get().origin()))
+                            .getBytes(StandardCharsets.UTF_8));
+        }
         AtomicBoolean running = new AtomicBoolean(true);
         program.start(secrets, LIMIT, () -> running.set(false));
-        if (watch.isPresent()) {
-            watches.put(task.id(), watch.get());
-            Thread _ =
-                    Thread.ofVirtual()
-                            .name("lock-watch")
-                            .start(() -> {
-                                try {
-                                    watch.get().run(running::get);
-                                } catch (InterruptedException _) {
-                                    Thread.currentThread().interrupt();
-                                }
-                            });
+        watch.ifPresent(it -> run(task, it, running::get));
+    }
+
+    /** A release command and its watch, as the next daemon finds them until the next boot. */
+    record Watched(Task task, LockWatch.Origin origin) {}
+
+    private Path watchDirectory() {
+        return paths.run().resolve("aplomb-lock-watches");
+    }
+
+    /** Watches the locks of the release commands that an earlier daemon has started. */
+    synchronized void resumeWatches() {
+        try {
+            for (Path file : FileTrees.children(watchDirectory())) {
+                Watched watched = Json.read(Files.readString(file), Watched.class);
+                Task task = watched.task();
+                BatchProgram program = program(task);
+                if (!program.isRunning()) {
+                    Files.delete(file);
+                } else if (!watches.containsKey(task.id())) {
+                    login(task)
+                            .ifPresent(login ->
+                                    run(
+                                            task,
+                                            new LockWatch(
+                                                    login, task.lockTimeoutS(), watched.origin()),
+                                            program::isRunning));
+                }
+            }
+        } catch (IOException failed) {
+            LOG.warn("cannot watch the locks of a release command again: {}", failed.getMessage());
         }
     }
 
-    private Optional<LockWatch> lockWatch(Task task) {
+    private void run(Task task, LockWatch watch, BooleanSupplier running) {
+        watches.put(task.id(), watch);
+        Thread _ =
+                Thread.ofVirtual()
+                        .name("lock-watch")
+                        .start(() -> {
+                            try {
+                                watch.run(running);
+                            } catch (InterruptedException _) {
+                                Thread.currentThread().interrupt();
+                            }
+                        });
+    }
+
+    private Optional<LockWatch.Login> login(Task task) {
         if (!task.name().equals(Task.RELEASE) || !task.variables().containsKey("DATABASE_USER")) {
             return Optional.empty();
         }
@@ -119,10 +163,7 @@ record Tasks(
         // The name becomes a part of a URL, and the platform file can replace the variable.
         return engine.get()
                 .filter(_ -> owner.database().matches("[\\w-]+"))
-                .map(known ->
-                        LockWatch.begin(
-                                new LockWatch.Login(known, Database.LOCAL_PORT, owner),
-                                task.lockTimeoutS()));
+                .map(known -> new LockWatch.Login(known, Database.LOCAL_PORT, owner));
     }
 
     /** Ends a task and its waits for locks, and returns whether it was running. */
