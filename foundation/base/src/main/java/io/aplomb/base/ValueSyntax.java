@@ -24,6 +24,9 @@ public enum ValueSyntax {
     ADDRESSES_OR_EMPTY(
             "(?:(?:(?:\\d{1,3}\\.){3}\\d{1,3}|[0-9a-fA-F]*:[0-9a-fA-F:.]+)(?:,(?!$)|$))*",
             "IP addresses, separated by commas"),
+    NETWORKS_OR_ANY(
+            "any|(?:(?:(?:(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)(?:/(?:3[0-2]|[12]?\\d))?|[0-9a-fA-F]*:[0-9a-fA-F:.]+(?:/\\d{1,3})?)(?:,(?!$)|$))*",
+            "addresses or networks, separated by commas, or any"),
     NAME_OR_EMPTY("[\\w.:-]{0,253}", "a name of letters, digits, '_', '.', ':' and '-'"),
     SQL_NAME("[a-z_][a-z0-9_]{0,31}", "up to 32 lower-case letters, digits and '_'"),
     SECRET_NAME("[\\w.-]{1,64}", "the name of a secret"),

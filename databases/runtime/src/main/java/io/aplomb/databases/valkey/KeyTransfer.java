@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The copy of an application's keys, with their times to live, and of its functions, from one
@@ -36,6 +37,58 @@ public record KeyTransfer(ValkeyConnection server) {
     /** Writes all keys of the application's databases. */
     public void send(OutputStream stream) throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
+        forEachKey((database, key, ttlMs) -> {
+            out.writeInt(database);
+            out.writeInt(key.length());
+            out.writeBytes(key);
+            out.writeLong(ttlMs);
+            server.copyReply(out);
+        });
+        out.writeInt(END);
+        server.send("FUNCTION", "DUMP");
+        server.copyReply(out);
+        out.flush();
+    }
+
+    /**
+     * Writes the commands that create all keys of the application's databases, as {@code valkey-cli
+     * --pipe} reads them, and returns the number of keys.
+     */
+    public long writeCommands(OutputStream stream) throws IOException {
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
+        AtomicLong count = new AtomicLong();
+        forEachKey((database, key, ttlMs) -> {
+            int lengthBytes = server.beginReply();
+            if (lengthBytes >= 0) {
+                out.writeBytes("*2\r\n" + bulk("SELECT") + bulk(Integer.toString(database)));
+                out.writeBytes(
+                        "*4\r\n"
+                                + bulk("RESTORE")
+                                + bulk(key)
+                                + bulk(Long.toString(ttlMs))
+                                + "$"
+                                + lengthBytes
+                                + "\r\n");
+                server.endReply(out, lengthBytes);
+                out.writeBytes("\r\n");
+                count.incrementAndGet();
+            }
+        });
+        out.flush();
+        return count.get();
+    }
+
+    private static String bulk(String bytes) {
+        return "$" + bytes.length() + "\r\n" + bytes + "\r\n";
+    }
+
+    /** The work for one key, which must read the reply to its {@code DUMP}. */
+    private interface KeyVisitor {
+        /** Receives the time to live as {@code RESTORE} takes it, where 0 means no expiry. */
+        void visit(int database, String key, long ttlMs) throws IOException;
+    }
+
+    private void forEachKey(KeyVisitor visitor) throws IOException {
         server.useBytes();
         for (int database = 0; database < ValkeyConnection.OWN_DATABASE; database++) {
             server.call("SELECT", database);
@@ -43,28 +96,19 @@ public record KeyTransfer(ValkeyConnection server) {
             do {
                 List<String> reply = server.call("SCAN", cursor, "COUNT", BATCH);
                 cursor = reply.getFirst();
-                send(database, reply.subList(1, reply.size()), out);
+                visit(database, reply.subList(1, reply.size()), visitor);
             } while (!cursor.equals("0"));
         }
-        out.writeInt(END);
-        server.send("FUNCTION", "DUMP");
-        server.copyReply(out);
-        out.flush();
     }
 
-    private void send(int database, List<String> keys, DataOutputStream out) throws IOException {
+    private void visit(int database, List<String> keys, KeyVisitor visitor) throws IOException {
         for (String key : keys) {
             server.send("PTTL", key);
             server.send("DUMP", key);
         }
         for (String key : keys) {
-            out.writeInt(database);
-            out.writeInt(key.length());
-            out.writeBytes(key);
             long ttlMs = Long.parseLong(server.reply().getFirst());
-            // For RESTORE, 0 means no expiry.
-            out.writeLong(ttlMs == NO_EXPIRY ? 0 : Math.max(1, ttlMs));
-            server.copyReply(out);
+            visitor.visit(database, key, ttlMs == NO_EXPIRY ? 0 : Math.max(1, ttlMs));
         }
     }
 

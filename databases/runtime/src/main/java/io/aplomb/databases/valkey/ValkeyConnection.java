@@ -160,17 +160,28 @@ public final class ValkeyConnection implements AutoCloseable {
      * has the length -1.
      */
     void copyReply(DataOutputStream out) throws IOException {
+        int lengthBytes = beginReply();
+        out.writeInt(lengthBytes);
+        if (lengthBytes >= 0) {
+            endReply(out, lengthBytes);
+        }
+    }
+
+    /** Reads the length of such a reply. Unless that is -1, {@link #endReply} must follow. */
+    int beginReply() throws IOException {
         remainingBytes = MAX_REPLY_BYTES;
         int type = in.read();
         String line = line();
         if (type != '$') {
             throw new IOException(line);
         }
-        out.writeInt(length(line));
-        if (length(line) >= 0) {
-            copy(in, out, length(line));
-            line();
-        }
+        return length(line);
+    }
+
+    /** Copies the bytes of the reply whose length has been read. */
+    void endReply(OutputStream out, int lengthBytes) throws IOException {
+        copy(in, out, lengthBytes);
+        line();
     }
 
     private static void copy(InputStream from, OutputStream to, int lengthBytes)

@@ -180,6 +180,27 @@ public record Definition(String id, List<Element> elements) {
                         .toList());
     }
 
+    /** Returns a copy whose resource has a parameter, which it may have lacked. */
+    Definition withParameter(String name, String value) {
+        Element pair =
+                Element.of("nvpair", Map.of())
+                        .with("id", id + "-instance_attributes-" + name)
+                        .with("name", name)
+                        .with("value", value);
+        UnaryOperator<Element> set =
+                each ->
+                        each.withoutChildren(known -> name.equals(known.attribute("name")))
+                                .withChild(pair);
+        return new Definition(
+                id,
+                elements.stream()
+                        .map(each ->
+                                each.id().equals(id)
+                                        ? normalized(withChild(each, "instance_attributes", set))
+                                        : each)
+                        .toList());
+    }
+
     /** Returns the former values of secrets that its resource still gets. */
     public FormerSecrets formerSecrets() {
         return FormerSecrets.of(main());

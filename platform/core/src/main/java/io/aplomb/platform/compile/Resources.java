@@ -150,7 +150,7 @@ record Resources(Platform platform, LocalFiles files) {
                                         .formatted(ADDRESS, id, rule))));
     }
 
-    private static List<String> only(String id, List<String> machines) {
+    static List<String> only(String id, List<String> machines) {
         return Script.split(
                 "constraint location %s rule constraint-id=%s %s"
                         .formatted(id, Definition.constraint(id, "location"), onlyRule(machines)));

@@ -2,13 +2,14 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.Action.ServerVerb;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.base.net.IpNetwork;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.DrillInstance;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Isolation;
 import io.aplomb.platform.model.Platform;
-import io.aplomb.platform.model.SharedFiles;
 import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Revision;
@@ -28,12 +29,16 @@ import java.util.stream.Stream;
  * can be repeated.
  */
 public record DrillApplications(Cluster cluster) {
+    private static final Duration VALKEY_LIMIT = Duration.ofMinutes(2);
+
     /**
-     * Creates the disabled resources, and returns their ids.
+     * Creates the disabled resources, and returns their ids. It starts their temporary Valkeys.
      *
      * @param databaseMachine the machine of the drill's database server
+     * @param outgoing the value of the site's option {@code drill-outgoing}
      */
-    public List<String> add(Optional<String> databaseMachine) throws IOException {
+    public List<String> add(Optional<String> databaseMachine, String outgoing)
+            throws IOException, InterruptedException {
         List<Revision> revisions = cluster.local().read(RunValue.REVISIONS).all();
         Platform site =
                 revisions.isEmpty()
@@ -61,19 +66,52 @@ public record DrillApplications(Cluster cluster) {
                                             each -> Backlog.isAway(snapshot, cib, each.machine())))
                             .orElse(null);
             if (instance != null) {
-                // The resource comes first, because it shows that the maintenance must be ended.
-                new Definitions(cluster)
-                        .install(
-                                new DrillInstance(
-                                                instance,
-                                                server,
-                                                site.files().map(SharedFiles::mount))
-                                        .definition());
-                new Instances(cluster, cluster::report).set(instance, ServerVerb.MAINTENANCE);
+                String machine =
+                        instance.definition().machines().stream()
+                                .min(
+                                        Comparator.comparing(
+                                                each -> Backlog.isAway(snapshot, cib, each)))
+                                .orElseThrow();
+                add(new DrillInstance(site, instance, machine, server, networks(outgoing)));
                 ids.add(DrillInstance.id(application.name()));
             }
         }
         return List.copyOf(ids);
+    }
+
+    private void add(DrillInstance drill) throws IOException, InterruptedException {
+        // The resource comes first, because it shows that the other changes must be undone.
+        new Definitions(cluster).install(drill.definition());
+        new Instances(cluster, cluster::report).set(drill.original(), ServerVerb.MAINTENANCE);
+        for (Definition valkey : drill.valkeyDefinition().stream().toList()) {
+            new Definitions(cluster).install(valkey);
+            cluster.await(
+                    VALKEY_LIMIT,
+                    () ->
+                            Health.location(cluster.snapshot(), valkey.id()).isPresent()
+                                    ? Optional.empty()
+                                    : Optional.of(
+                                            "%s has not started; see: aplomb app logs %s"
+                                                    .formatted(
+                                                            valkey.id(),
+                                                            drill.original().application())));
+        }
+    }
+
+    private static Optional<List<IpNetwork>> networks(String option) throws IOException {
+        if (option.equals(Isolation.ANY)) {
+            return Optional.empty();
+        }
+        List<IpNetwork> networks = new ArrayList<>();
+        for (String each : Stream.of(option.split(",")).filter(item -> !item.isEmpty()).toList()) {
+            networks.add(
+                    Optional.ofNullable(IpNetwork.parse(each))
+                            .orElseThrow(() ->
+                                    new IOException(
+                                            "drill-outgoing: %s is not a network"
+                                                    .formatted(each))));
+        }
+        return Optional.of(networks);
     }
 
     /** Waits for the health page of each application, for up to its start timeout. */
@@ -135,6 +173,7 @@ public record DrillApplications(Cluster cluster) {
             for (Instance instance : Instance.of(cib, name)) {
                 new Instances(cluster, cluster::report).set(instance, ServerVerb.READY);
             }
+            new Definitions(cluster).delete(DrillInstance.valkeyId(name));
             new Definitions(cluster).delete(id);
         }
     }

@@ -181,6 +181,20 @@ final class LinkedPlatform implements SitePlatform {
         }
     }
 
+    @Override
+    public void standBy() throws IOException, InterruptedException {
+        for (SiteContext context : applied().stream().toList()) {
+            SiteValkey.markObsolete(context);
+        }
+    }
+
+    @Override
+    public void prepareStart(Pairing site) throws IOException, InterruptedException {
+        for (SiteContext context : applied().stream().toList()) {
+            valkey.prepareStart(context, site);
+        }
+    }
+
     /** The secrets and the database are copied separately, so only one may have a new password. */
     @Override
     public void prepareTakeover(long epoch) throws IOException, InterruptedException {
@@ -265,12 +279,13 @@ final class LinkedPlatform implements SitePlatform {
     }
 
     @Override
-    public List<String> addDrillResources(Map<String, String> servers) throws IOException {
+    public List<String> addDrillResources(Map<String, String> servers, String outgoing)
+            throws IOException, InterruptedException {
         SiteContext context = applied().orElse(null);
         return context == null
                 ? List.of()
                 : new DrillApplications(context.cluster())
-                        .add(Optional.ofNullable(servers.get(Database.SET)));
+                        .add(Optional.ofNullable(servers.get(Database.SET)), outgoing);
     }
 
     @Override

@@ -157,6 +157,9 @@ public final class SitePlatformService implements DaemonService {
     private void round() throws IOException, InterruptedException {
         SiteContext here = Objects.requireNonNull(context);
         Pairing site = site().orElse(null);
+        if (site == null) {
+            SiteValkey.forget(here);
+        }
         if (site == null || !here.node().view().hasQuorum() || !isResponsible(here)) {
             backupFailure = "";
             return;

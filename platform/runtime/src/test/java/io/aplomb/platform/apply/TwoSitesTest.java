@@ -10,6 +10,7 @@ import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.DrillInstance;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.SiteCapacity;
 import io.aplomb.platform.plan.SiteVersion;
@@ -112,15 +113,25 @@ class TwoSitesTest {
     @Test
     void drillInstance_usesTheCopies_andIsNoInstance() throws Exception {
         Element cib = new Observer(platform.cluster).cib();
+        Platform site =
+                platform.cluster
+                        .local()
+                        .read(RunValue.REVISIONS)
+                        .all()
+                        .getLast()
+                        .site("n1")
+                        .orElseThrow();
         Definition drill =
                 new DrillInstance(
+                                site,
                                 Instance.all(cib).getFirst(),
+                                "n1",
                                 Optional.of(
                                         new DrillInstance.Server(
                                                 Objects.requireNonNull(
                                                         IpAddress.parse("192.0.2.12")),
                                                 15432)),
-                                Optional.of("/srv/documents"))
+                                Optional.of(List.of()))
                         .definition();
 
         assertThat(drill.parameters().get("environment"))
@@ -134,9 +145,36 @@ class TwoSitesTest {
                         "PORT=8080")
                 .doesNotContain("6432");
         assertThat(drill.machines()).containsExactly("n1");
+        assertThat(drill.parameters().get("outgoing"))
+                .startsWith("!25 !465 !587 127.0.0.0/8 ::1 192.0.2.11 ");
         assertThat(Instance.all(drill.installedIn(cib))).isEqualTo(Instance.all(cib));
         assertThat(Background.all(drill.installedIn(cib))).isEmpty();
         assertThat(DrillApplications.running(drill.installedIn(cib))).containsExactly("web");
+    }
+
+    @Test
+    void drillInstance_getsAValkeyOfItsOwn_andCannotReachTheRealOne() throws Exception {
+        platform.apply(LINKED + "valkey: {on: [n1, n2]}\n");
+        Platform site =
+                platform.cluster
+                        .local()
+                        .read(RunValue.REVISIONS)
+                        .all()
+                        .getLast()
+                        .site("n1")
+                        .orElseThrow();
+        Instance original = Instance.all(new Observer(platform.cluster).cib()).getFirst();
+        DrillInstance drill =
+                new DrillInstance(site, original, "n1", Optional.empty(), Optional.of(List.of()));
+        String real = Integer.toString(site.valkeys().getFirst().localPort());
+
+        assertThat(drill.definition().parameters().get("environment"))
+                .contains("REDIS_PORT=17000", "@127.0.0.1:17000")
+                .doesNotContain(real);
+        assertThat(drill.definition().parameters().get("outgoing")).contains("!" + real);
+        assertThat(drill.valkeyDefinition().orElseThrow().parameters().get("environment"))
+                .contains("REDIS_PORT=17000");
+        assertThat(drill.valkeyDefinition().orElseThrow().machines()).containsExactly("n1");
     }
 
     @Test

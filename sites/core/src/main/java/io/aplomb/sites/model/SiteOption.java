@@ -36,6 +36,10 @@ public enum SiteOption implements Setting {
             "",
             ValueSyntax.NAME_OR_EMPTY,
             "a disabled resource that runs the application on the copies"),
+    DRILL_OUTGOING(
+            "",
+            ValueSyntax.NETWORKS_OR_ANY,
+            "the other hosts to which a platform's applications may connect in a drill, or any"),
     DRILL_CHECK("", ValueSyntax.TEXT, "a shell command that succeeds if that application works");
 
     private final Spec spec;

@@ -180,7 +180,8 @@ final class Drill {
         SitePlatform platform = items.services().platform();
         for (String id :
                 platform.addDrillResources(
-                        starts.stream().collect(Collectors.toMap(Start::set, Start::node)))) {
+                        starts.stream().collect(Collectors.toMap(Start::set, Start::node)),
+                        site.configuration().text(SiteOption.DRILL_OUTGOING))) {
             call.progress("starting " + id);
             stopAtTakeover(id);
             call.resources().run("resource", "enable", id);

@@ -2,6 +2,7 @@ package io.aplomb.sites.node;
 
 import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.FormerSecrets;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.cluster.node.ResourceStates;
 import io.aplomb.cluster.node.SecretStore;
@@ -103,6 +104,18 @@ public record LocalItems(ClusterNode node, Services services, Configuration conf
                             + "; see: aplomb config list");
         }
         return texts.getFirst();
+    }
+
+    /**
+     * Returns the item whose text the other site gets in place of one. Until the rollout of a
+     * secret begins, that is the former value, with which the applications have written the data.
+     */
+    Item inUse(Item item) {
+        return item.kind() == Item.Kind.SECRET
+                ? new Item(
+                        Item.Kind.SECRET,
+                        FormerSecrets.nameInUse(node.state().configuration(), item.name()))
+                : item;
     }
 
     /** Returns a text that changes with a file or a secret, and does not reveal it. */

@@ -54,6 +54,11 @@ final class Reconciler {
         if (site.step() == Step.STARTING && !site.ticket().lossless()) {
             attempt(() -> items.services().platform().prepareTakeover(site.ticket().epoch()));
         }
+        if (site.step() == Step.STANDBY
+                || site.step() == Step.CLAIMING
+                || site.step() == Step.REQUESTING) {
+            attempt(() -> items.services().platform().standBy());
+        }
         attempt(this::setTickets);
         if (site.step() == Step.FREEZING && site.progress().lossless()) {
             uncopiedTexts()
@@ -90,6 +95,9 @@ final class Reconciler {
     }
 
     private void setTickets() throws IOException, InterruptedException {
+        if (site.step() == Step.STARTING) {
+            items.services().platform().prepareStart(site);
+        }
         items.setTicket(Application.TICKET, site.step().runsApplication());
         if (site.step().holdsTicket() || site.step() == Step.DRAINED) {
             items.setTicket(Application.DRILL_TICKET, false);
@@ -105,7 +113,7 @@ final class Reconciler {
                         items.texts().stream()
                                 .filter(report.items()::contains)
                                 .filter(each ->
-                                        !items.stamp(each)
+                                        !items.stamp(items.inUse(each))
                                                 .equals(report.copiedStamps().get(each.label()))))
                 .toList();
     }

@@ -236,7 +236,10 @@ public final class SiteMember {
                 site.configuration().items(),
                 items.databaseSummaries(),
                 items.directorySummaries(),
-                items.copiedTexts().stream().collect(Collectors.toMap(Item::label, items::stamp)),
+                items.copiedTexts().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        Item::label, item -> items.stamp(items.inUse(item)))),
                 texts.copiedStamps(),
                 ownCopies(),
                 readiness(site),

@@ -62,6 +62,17 @@ public interface SitePlatform {
     }
 
     /**
+     * Notes that the other site may be changing the data. Each round of a standby site calls it.
+     */
+    default void standBy() throws IOException, InterruptedException {}
+
+    /**
+     * Removes the data that a site must not start with. Each round of that step calls it, and the
+     * applications wait until it has succeeded.
+     */
+    default void prepareStart(Pairing site) throws IOException, InterruptedException {}
+
+    /**
      * Prepares the data of a site that starts after a takeover which may have lost writes. Each
      * round of that step calls it.
      */
@@ -89,8 +100,10 @@ public interface SitePlatform {
      * their ids.
      *
      * @param servers the node of the drill's server for each replica set
+     * @param outgoing the value of the option {@code drill-outgoing}
      */
-    default List<String> addDrillResources(Map<String, String> servers) throws IOException {
+    default List<String> addDrillResources(Map<String, String> servers, String outgoing)
+            throws IOException, InterruptedException {
         return List.of();
     }
 

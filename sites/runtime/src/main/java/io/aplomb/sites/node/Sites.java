@@ -471,7 +471,7 @@ public final class Sites implements ForeignMachines, AutoCloseable {
         if (!items.isShared(item)) {
             throw new IOException("%s has not been added there".formatted(item.description()));
         }
-        return items.text(item);
+        return items.text(items.inUse(item));
     }
 
     /**
