@@ -107,7 +107,7 @@ final class ConnectFilter {
                                     JUMP_UNLESS_EQUAL,
                                     SCRATCH,
                                     0,
-                                    COMPARISON * (WORDS - word) + 2L,
+                                    (long) COMPARISON * (WORDS - word) + 2,
                                     values[word]));
         }
         code.add(instruction(MOVE, 0, 0, 0, allowed ? 1 : 0)).add(instruction(EXIT, 0, 0, 0, 0));

@@ -84,7 +84,7 @@ final class Changes {
                 Collections.max(
                                 counts.entrySet(),
                                 Map.Entry.<String, Long>comparingByValue()
-                                        .thenComparing(each -> each.getKey().length()))
+                                        .thenComparingInt(each -> each.getKey().length()))
                         .getKey();
         paths.removeIf(each -> each.startsWith(directory + "/"));
         paths.add(directory);
