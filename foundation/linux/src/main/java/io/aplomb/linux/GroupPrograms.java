@@ -36,7 +36,9 @@ final class GroupPrograms {
         try (Arena arena = Arena.ofConfined()) {
             int program = load(arena, type, hook, code);
             try {
-                call(PROG_ATTACH, arena.allocateFrom(JAVA_INT, directory, program, hook, ALLOW_MULTI));
+                call(
+                        PROG_ATTACH,
+                        arena.allocateFrom(JAVA_INT, directory, program, hook, ALLOW_MULTI));
             } finally {
                 Descriptors.close(program);
             }

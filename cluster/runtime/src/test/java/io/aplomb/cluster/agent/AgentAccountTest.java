@@ -202,7 +202,7 @@ class AgentAccountTest {
                 own.resolve("connect.py"),
                 """
                 from socket import *
-                for host, port in (("127.0.1.9", 9471), ("127.0.2.9", 9472), ("127.0.2.9", 9471), ("127.0.3.9", 9472), ("127.0.3.9", 9473)):
+                for host, port in (("127.0.1.9", 9471), ("127.0.2.9", 9472), ("127.0.2.9", 9471), ("127.0.3.9", 9472), ("127.0.3.9", 9473), ("127.0.0.1", 9474)):
                     refused = 0
                     for family, address in (AF_INET, host), (AF_INET6, "::ffff:" + host):
                         for kind in SOCK_STREAM, SOCK_DGRAM:
@@ -217,7 +217,9 @@ class AgentAccountTest {
         parameters.put("directory", own.toString());
         parameters.put("command", "python3 connect.py >refused && touch done; exec sleep 1000");
         parameters.put("health", "test -e done");
-        parameters.put("outgoing", "127.0.1.9 !9471 127.0.2.0/24 2001:db8::/32 9473");
+        parameters.put("outgoing", "127.0.1.9 !9471 127.0.2.0/24 2001:db8::/32 9473 9474");
+        // The rules see the port that a TCP connection really gets.
+        parameters.put("port_rules", "connect:9474:9471");
 
         start();
 
@@ -228,6 +230,7 @@ class AgentAccountTest {
                         "127.0.2.9 9471 4",
                         "127.0.3.9 9472 4",
                         "127.0.3.9 9473 0",
+                        "127.0.0.1 9474 2",
                         "1");
     }
 

@@ -40,8 +40,11 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -214,6 +217,53 @@ final class ValkeyServerTest {
                                                     stream.toByteArray(), 0, stream.size() - 1)))
                     .isInstanceOf(EOFException.class);
         }
+    }
+
+    @Test
+    void keysThatAreSetAside_returnThroughTheirCommands() throws Exception {
+        ByteArrayOutputStream commands = new ByteArrayOutputStream();
+        try (ValkeyConnection server = connect("n1", "first")) {
+            new KeyTransfer(server).clear();
+            server.call("SELECT", 3);
+            server.call("RPUSH", "tâches", "one", "two");
+            server.call("SET", "expiring", "value", "EX", 1000);
+            assertThat(new KeyTransfer(server).writeCommands(commands)).isEqualTo(2);
+            new KeyTransfer(server).clear();
+            assertThat(new KeyTransfer(server).writeCommands(OutputStream.nullOutputStream()))
+                    .isZero();
+        }
+
+        try (ValkeyConnection server = connect("n1", "first")) {
+            server.useBytes();
+            InputStream in = new ByteArrayInputStream(commands.toByteArray());
+            while (in.available() > 0) {
+                assertThat(server.call(readCommand(in))).containsExactly("OK");
+            }
+        }
+        try (ValkeyConnection server = connect("n1", "first")) {
+            server.call("SELECT", 3);
+            assertThat(server.call("LRANGE", "tâches", 0, -1)).containsExactly("one", "two");
+            assertThat(Long.parseLong(server.call("TTL", "expiring").getFirst()))
+                    .isBetween(1L, 1000L);
+        }
+    }
+
+    private static Object[] readCommand(InputStream in) throws IOException {
+        Object[] words = new Object[readLength(in, '*')];
+        for (int i = 0; i < words.length; i++) {
+            words[i] = new String(in.readNBytes(readLength(in, '$')), StandardCharsets.ISO_8859_1);
+            assertThat(in.readNBytes(2)).containsExactly('\r', '\n');
+        }
+        return words;
+    }
+
+    private static int readLength(InputStream in, char type) throws IOException {
+        assertThat((char) in.read()).isEqualTo(type);
+        StringBuilder digits = new StringBuilder();
+        for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
+            digits.append((char) next);
+        }
+        return Integer.parseInt(digits.toString().strip());
     }
 
     @Test

@@ -88,6 +88,7 @@ public record DrillInstance(
                         original.definition().elements().stream().map(this::renamed).toList());
         Map<String, String> parameters = renamed.parameters();
         parameters.computeIfPresent("environment", (_, variables) -> redirected(variables));
+        parameters.computeIfPresent("port_rules", (_, rules) -> redirected(rules));
         parameters.computeIfPresent(
                 "base", (_, directory) -> directory.replace(original.id(), renamed.id()));
         Definition changed = renamed.withParameters(parameters).with(location(renamed.id()));
