@@ -53,7 +53,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -312,12 +311,10 @@ final class CommandLineProgram {
         if (command.equals("db") && DataCommands.handles(arguments)) {
             return new DataCommands(System.getenv(), out, err).run(arguments);
         }
-        OptionalInt restored =
-                command.equals("backup")
-                        ? new BackupRestoreCommand(System.getenv(), out, err).run(arguments)
-                        : OptionalInt.empty();
-        return restored.orElseGet(
-                () -> Objects.requireNonNull(foreign.get(command)).applyAsInt(arguments));
+        ToIntFunction<List<String>> usual = Objects.requireNonNull(foreign.get(command));
+        return command.equals("backup")
+                ? new BackupRestoreCommand(System.getenv(), out, err).run(arguments, usual)
+                : usual.applyAsInt(arguments);
     }
 
     private int execute(String name, Arguments command) throws UsageException {

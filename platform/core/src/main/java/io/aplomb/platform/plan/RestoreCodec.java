@@ -2,6 +2,7 @@ package io.aplomb.platform.plan;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.aplomb.base.EnumMapping;
 import io.aplomb.platform.plan.proto.RunProto;
 import io.aplomb.platform.restore.RestoreGoal;
 import io.aplomb.platform.restore.RestoreRequest;
@@ -11,12 +12,15 @@ import java.util.Optional;
 
 /** The stored form of a {@link RestoreState}. */
 final class RestoreCodec {
+    private static final EnumMapping<RestoreState.Phase, RunProto.RestoreState.Phase> PHASES =
+            new EnumMapping<>(RestoreState.Phase.class, RunProto.RestoreState.Phase.class);
+
     private RestoreCodec() {}
 
     static ByteString encode(RestoreState state) {
         RunProto.RestoreState.Builder out =
                 RunProto.RestoreState.newBuilder()
-                        .setPhase(RunProto.RestoreState.Phase.valueOf(state.phase().name()))
+                        .setPhase(PHASES.write(state.phase()))
                         .addAllStopped(state.stopped())
                         .addAllPages(state.pages())
                         .setLacksWrites(state.lacksWrites())
@@ -53,12 +57,15 @@ final class RestoreCodec {
     }
 
     static RestoreState decode(ByteString bytes) throws InvalidProtocolBufferException {
+        if (bytes.isEmpty()) {
+            return RestoreState.NONE;
+        }
         RunProto.RestoreState in = RunProto.RestoreState.parseFrom(bytes);
-        if (in.getPhase() == RunProto.RestoreState.Phase.UNRECOGNIZED) {
+        if (!PHASES.knows(in.getPhase())) {
             throw new InvalidProtocolBufferException("a later release has begun this restore");
         }
         return new RestoreState(
-                RestoreState.Phase.valueOf(in.getPhase().name()),
+                PHASES.read(in.getPhase()),
                 in.getStoppedList(),
                 in.getPagesList(),
                 in.hasGoal() ? Optional.of(read(in.getGoal())) : Optional.empty(),

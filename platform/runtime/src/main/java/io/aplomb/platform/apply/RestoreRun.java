@@ -3,7 +3,6 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.admin.Counters;
 import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.databases.model.Engine;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.PlatformOperation;
@@ -39,9 +38,6 @@ import java.util.function.Supplier;
  */
 public final class RestoreRun {
     private static final String DATABASE = DataOperations.DATABASE_JOB;
-
-    /** PostgreSQL logs this many numbers of a sequence in advance, and a recovery skips them. */
-    private static final int POSTGRESQL_LOGGED_AHEAD = 32;
 
     private final Cluster cluster;
     private final Options options;
@@ -347,10 +343,13 @@ public final class RestoreRun {
             step("Reading the counters of the state before the restore");
             issued.add(restores.countersAt(before.orElseThrow(), names));
         }
-        boolean postgresql = site.database().orElseThrow().engine() == Engine.POSTGRESQL;
-        Counters reset =
-                restores.counters(DATABASE, names)
-                        .resetIn(issued.getLast(), postgresql ? POSTGRESQL_LOGGED_AHEAD : 0);
+        // PostgreSQL logs numbers of a sequence in advance, and a recovery skips them.
+        int aheadSteps =
+                switch (site.database().orElseThrow().engine().protocol()) {
+                    case POSTGRESQL -> 32;
+                    case MYSQL, RESP -> 0;
+                };
+        Counters reset = restores.counters(DATABASE, names).resetIn(issued.getLast(), aheadSteps);
         if (!reset.all().isEmpty()) {
             issued.add(reset.withMargin());
         }

@@ -22,7 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -34,15 +34,15 @@ public record BackupRestoreCommand(
     /**
      * Runs the arguments after {@code backup} if they replace the database of a platform.
      *
-     * @return the exit code; empty if the daemon is to run the command
+     * @param daemon runs any other command line
      */
-    public OptionalInt run(List<String> line) {
+    public int run(List<String> line, ToIntFunction<List<String>> daemon) {
         Optional<Arguments> command = overDatabase(line);
         Map<String, String> variables = new HashMap<>(environment);
         command.flatMap(it -> it.value(StateDirectory.OPTION))
                 .ifPresent(path -> variables.put(StateDirectory.VARIABLE, path));
         if (command.isEmpty() || !Files.exists(StateDirectory.of(variables).socket())) {
-            return OptionalInt.empty();
+            return daemon.applyAsInt(line);
         }
         try {
             RestoreCommand restore =
@@ -50,11 +50,9 @@ public record BackupRestoreCommand(
             DaemonCluster cluster = restore.cluster();
             if (cluster.local().read(RunValue.REVISIONS).all().isEmpty()
                     || !cluster.local().canStore(RunValue.RESTORE)) {
-                return OptionalInt.empty();
+                return daemon.applyAsInt(line);
             }
-            return replaceServer(restore, cluster, command.get())
-                    ? OptionalInt.of(0)
-                    : OptionalInt.empty();
+            return replaceServer(restore, cluster, command.get()) ? 0 : daemon.applyAsInt(line);
         } catch (CommandFailure failed) {
             failed.lines().forEach(err::println);
         } catch (IOException failed) {
@@ -62,7 +60,7 @@ public record BackupRestoreCommand(
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        return OptionalInt.of(1);
+        return 1;
     }
 
     private static Optional<Arguments> overDatabase(List<String> line) {

@@ -28,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The subcommands of {@code aplomb db} that run a client program. Unlike the others, they run
@@ -135,7 +134,7 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
     }
 
     private static String backupJob(DaemonCluster cluster, String set) throws IOException {
-        return Stream.ofNullable(cluster.snapshot().cluster())
+        return Optional.ofNullable(cluster.snapshot().cluster()).stream()
                 .flatMap(overview -> overview.backups().stream())
                 .filter(job -> job.source().equals("db:" + set))
                 .map(BackupStatus::name)

@@ -19,9 +19,6 @@ public record SecretHistory(NodeContext local, Job job) {
     /** Returns those of some secrets that had other values at a moment, with these values. */
     public Map<String, String> differences(Moment moment, List<String> names)
             throws IOException, InterruptedException {
-        if (names.isEmpty()) {
-            return Map.of();
-        }
         Map<String, String> differing = new TreeMap<>();
         for (Map.Entry<String, String> then : read(moment, names).used().entrySet()) {
             if (!local.node().state().secrets().containsKey(then.getKey())
