@@ -29,7 +29,7 @@ rules:
     application: {packages: [npm]}
     note: the build of the assets needs the project's package manager for JavaScript on the machines
   - if: {Gemfile.lock: '^    (propshaft|sprockets-rails) \('}
-    unless: {config/application.rb: '^\s*config\.api_only\s*=\s*true'}
+    unless: {config/application.rb: '^\s*config\.api_only\s*=\s*true|^#\s*require "sprockets/railtie"'}
     application: {build: bundle exec rails assets:precompile, static: {/assets: public/assets}}
   - unless: {Gemfile.lock: '^    puma \(', $web: ""}
     refuse: the Gemfile has no Puma; add it, or a Procfile with a line 'web'
@@ -38,7 +38,7 @@ rules:
   - application:
       command: bundle exec puma -b tcp://0.0.0.0:$PORT
       shared: [storage]
-      scratch: [tmp, log, db]
+      scratch: [tmp, log]
       environment:
         RAILS_ENV: production
         RAILS_LOG_TO_STDOUT: 1
