@@ -20,7 +20,9 @@ import java.util.stream.LongStream;
  */
 public record PortRules(Map<Integer, Integer> listen, Map<Integer, Integer> connect) {
     // Constants of linux/bpf.h.
+    private static final int PROG_TYPE_CGROUP_SOCK = 9;
     private static final int PROG_TYPE_CGROUP_SOCK_ADDR = 18;
+    private static final int CGROUP_INET_SOCK_CREATE = 2;
     private static final int CGROUP_INET4_BIND = 8;
     private static final int CGROUP_INET6_BIND = 9;
     private static final int CGROUP_INET4_CONNECT = 10;
@@ -33,6 +35,10 @@ public record PortRules(Map<Integer, Integer> listen, Map<Integer, Integer> conn
     private static final int PORT = 24;
     private static final int TYPE = 32;
 
+    /** The offset of {@code protocol} in {@code struct bpf_sock}. */
+    private static final int SOCKET_PROTOCOL = 12;
+
+    private static final int IPPROTO_MPTCP = 262;
     private static final int SOCK_STREAM = 1;
     private static final int SOL_SOCKET = 1;
     private static final int SO_BINDTOIFINDEX = 62;
@@ -53,6 +59,8 @@ public record PortRules(Map<Integer, Integer> listen, Map<Integer, Integer> conn
 
     /** Implements {@link ControlGroup#apply}. */
     void attach(Path group) throws SystemCallException {
+        GroupPrograms.attach(
+                group, PROG_TYPE_CGROUP_SOCK, CGROUP_INET_SOCK_CREATE, refusingMultipath());
         for (int hook : List.of(CGROUP_INET4_BIND, CGROUP_INET6_BIND)) {
             GroupPrograms.attach(group, PROG_TYPE_CGROUP_SOCK_ADDR, hook, binding());
         }
@@ -64,6 +72,16 @@ public record PortRules(Map<Integer, Integer> listen, Map<Integer, Integer> conn
                 PROG_TYPE_CGROUP_SOCK_ADDR,
                 CGROUP_INET6_CONNECT,
                 connecting(IP6, 0, 0, Integer.reverseBytes(0xffff), LOOPBACK));
+    }
+
+    /** The hooks before a bind miss Multipath TCP. Go tries it first, and then uses TCP. */
+    private static long[] refusingMultipath() {
+        LongStream.Builder code = LongStream.builder().add(instruction(MOVE, 0, 0, 0, 1));
+        require(code, SOCKET_PROTOCOL, IPPROTO_MPTCP);
+        return code.add(instruction(MOVE, 0, 0, 0, 0))
+                .add(instruction(EXIT, 0, 0, 0, 0))
+                .build()
+                .toArray();
     }
 
     private long[] binding() {
