@@ -81,7 +81,7 @@ class PlatformReaderTest {
                     command: server | php: public | 'php' needs 'files' for a relative directory
                     command: server | php: /www, command: a | 'web' needs exactly one of
                     command: server | php: /www, static: {/a: /b}, static-port: 81 | 'static-port' applies only to command, image
-                    command: server | image: registry.example/shop:1 | is not valid for 'image'
+                    command: server | image: registry.example/shop | is not valid for 'image'
                     command: server | image: a.tar, command: b, files: c | 'files' applies only to command, php, agent
                     command: server | service: a, limits: {memory: 1G} | 'limits' applies only to
                     command: server | command: a, limits: {memory: 512} | '512' is not valid for 'memory'
