@@ -72,28 +72,42 @@ record CertificateScenario(EngineScenarios set, TestNode primary, TestNode repli
                         List.of(),
                         Instant.now());
         String issued = Pem.of(own.key()) + Pem.of(own.certificate());
-        present(issued);
-        assertThatThrownBy(primary.server()::presentedCertificate)
-                .hasMessageContaining("without its root certificate");
+        Instance instance = new Instance(primary, Installation.find(primary));
+        try (Session session = primary.administrator()) {
+            if (instance.dialect() instanceof MariadbDialect) {
+                present(instance, session, issued);
+                assertThatThrownBy(primary.server()::presentedCertificate)
+                        .hasMessageContaining("without its root certificate");
+                present(instance, session, issued + Pem.of(root.certificate()));
+                checkReplication();
+            } else {
+                // MySQL itself refuses a certificate whose root is not in ssl_ca.
+                Path file = primary.data().resolve("own-root.pem");
+                instance.installation().account().write(file, Pem.of(root.certificate()));
+                session.execute("SET GLOBAL ssl_ca = " + Session.literal(file.toString()));
+                present(instance, session, issued);
+                checkReplication();
+            }
+            checkOtherRootIsRefused(instance, session);
+        }
+    }
 
-        present(issued + Pem.of(root.certificate()));
-        checkReplication();
-
+    private void checkOtherRootIsRefused(Instance instance, Session session) throws Exception {
         Optional<String> chain = primary.daemon.certificate();
         TestNode.Daemon truthful = primary.daemon;
         primary.daemon = () -> chain;
+        if (instance.dialect() instanceof MysqlDialect) {
+            session.execute("SET GLOBAL ssl_ca = NULL");
+        }
         renew(primary);
         checkImpostorIsRefused();
         primary.daemon = truthful;
         checkReplication();
     }
 
-    private void present(String pem) throws Exception {
-        Instance instance = new Instance(primary, Installation.find(primary));
-        try (Session session = primary.administrator()) {
-            instance.installation().account().write(Path.of(session.text("@@ssl_cert")), pem);
-            session.execute(instance.dialect().reloadTls());
-        }
+    private static void present(Instance instance, Session session, String pem) throws Exception {
+        instance.installation().account().write(Path.of(session.text("@@ssl_cert")), pem);
+        session.execute(instance.dialect().reloadTls());
     }
 
     private static void renew(TestNode node) throws Exception {
