@@ -32,7 +32,7 @@ class ComposeFileTest {
                 "compose.yaml",
                 text,
                 new FakeProject(files),
-                Map.of("FROM_SHELL", "shell"),
+                Map.of("FROM_SHELL", "shell", "PWD", "/srv"),
                 errors);
     }
 
@@ -127,6 +127,7 @@ class ComposeFileTest {
                     ${UNSET-b}${EMPTY-c}           | b
                     ${SET:+b}${EMPTY:+c}${EMPTY+d} | bd
                     ${UNSET:-${ALSO:-${SET}}}      | a
+                    ${PWD}/data                    | /srv/data
                     ${FROM_SHELL}                  | shell
                     ${DOUBLE}, ${SINGLE}           | a "b", $SET # it's
                     ${COMMENTED}/${EXPORTED}       | x#y/z

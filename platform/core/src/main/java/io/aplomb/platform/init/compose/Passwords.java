@@ -36,6 +36,8 @@ final class Passwords {
     static boolean isSecret(String name, String value) {
         String upper = name.toUpperCase(Locale.ROOT);
         return SECRET_NAME.matcher(upper).find()
+                // Alone, PWD is the shell's working directory.
+                && !name.equals("PWD")
                 && !ABOUT_A_SECRET.matcher(upper).find()
                 && !value.matches("(?i)|true|false|yes|no|on|off|0|1")
                 && !Marks.isIn(value);
