@@ -8,9 +8,11 @@ import io.aplomb.platform.model.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The resolution of the tags of images, with Skopeo on this machine. */
@@ -19,8 +21,7 @@ public final class Registries {
     private static final int OUTPUT_BYTES = 16 << 10;
 
     /** The variables of an application that also tell Podman how to reach its registry. */
-    private static final String SETTINGS =
-            "REGISTRY_AUTH_FILE|CONTAINERS_REGISTRIES_CONF|(?i:https?_proxy|no_proxy)";
+    private static final String SETTINGS = "REGISTRY_AUTH_FILE|(?i:https?_proxy|no_proxy)";
 
     private Registries() {}
 
@@ -42,16 +43,19 @@ public final class Registries {
         Map<String, String> variables = new HashMap<>(image.environment());
         variables.keySet().removeIf(name -> !name.matches(SETTINGS));
         variables.put("PATH", SystemPrograms.SEARCH_PATH);
+        List<String> command = new ArrayList<>(List.of("env", "skopeo"));
+        // Unlike Podman, Skopeo does not read this variable.
+        Optional.ofNullable(image.environment().get("CONTAINERS_REGISTRIES_CONF"))
+                .ifPresent(path -> command.add("--registries-conf=" + path));
+        command.addAll(
+                List.of(
+                        "inspect",
+                        "--no-tags",
+                        "--format",
+                        "{{.Digest}}",
+                        "docker://" + image.source()));
         ProcessRunner.Result result =
-                new ProcessRunner(
-                                List.of(
-                                        "env",
-                                        "skopeo",
-                                        "inspect",
-                                        "--no-tags",
-                                        "--format",
-                                        "{{.Digest}}",
-                                        "docker://" + image.source()))
+                new ProcessRunner(command)
                         .environment(variables)
                         .captureMerged(OUTPUT_BYTES)
                         .run(LIMIT_S, TimeUnit.SECONDS);
