@@ -175,8 +175,10 @@ final class ProgramLaunch {
         arguments.addAll(wrapper);
         ProcessParameters.oomScoreAdj(call)
                 .ifPresent(value -> arguments.addAll(List.of("/bin/sh", "-c", ADJUST, value)));
-        if (!ProcessParameters.outgoing(call).isEmpty()) {
-            // A set-user-ID sendmail would hand the mail to a server outside the control group.
+        if (!ProcessParameters.outgoing(call).isEmpty()
+                && ProcessParameters.portRules(call).isEmpty()) {
+            // A set-user-ID sendmail would hand the mail to a server outside the control group. A
+            // container with port rules needs newuidmap first, and Podman then sets this flag.
             arguments.addAll(List.of("setpriv", "--no-new-privs", "--"));
         }
         arguments.addAll(account.commandPrefix());

@@ -19,9 +19,11 @@ import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.platform.model.Valkey;
+import io.aplomb.sites.model.Item;
 import io.aplomb.sites.model.Pairing;
 import io.aplomb.sites.model.Progress;
 import io.aplomb.sites.model.Step;
+import io.aplomb.sites.node.Application;
 import io.aplomb.sites.node.SiteReport;
 import io.aplomb.storage.restic.SpaceGuard;
 import java.io.IOException;
@@ -127,9 +129,16 @@ final class SiteValkey {
                 fetch(context, set, active.sender());
             }
             copied = new Attempt(site, theirs.attempt());
-        } else if (theirs.step() == Step.ACTIVE) {
+        } else if (theirs.step() == Step.ACTIVE && hasStopped(context, site)) {
             discard(context, site);
         }
+    }
+
+    /** A worker that is stopping puts its unfinished tasks back into the queue. */
+    private static boolean hasStopped(SiteContext context, Pairing site) {
+        return new Application(
+                        context.node().state(), site.configuration().names(Item.Kind.RESOURCE))
+                .isStopped();
     }
 
     /** Leaves a site that has been the standby only the keys that a switchover has brought. */
@@ -143,7 +152,10 @@ final class SiteValkey {
         }
     }
 
-    /** Empties the servers. After a failover, the keys may exist nowhere else, and are saved. */
+    /**
+     * Empties the servers. After a failover or a new link, the keys may exist nowhere else, and are
+     * saved.
+     */
     private static void discard(SiteContext context, Pairing site)
             throws IOException, InterruptedException {
         Keys known = keys(context).read().orElse(Keys.NONE);
@@ -152,7 +164,7 @@ final class SiteValkey {
         }
         for (ReplicaSet set : sets(context.node())) {
             try (ValkeyConnection server = connect(context, set)) {
-                if (!site.ticket().lossless()) {
+                if (!site.ticket().lossless() || site.ticket().epoch() == 1) {
                     save(context, set, new KeyTransfer(server));
                 }
                 new KeyTransfer(server).clear();

@@ -42,7 +42,7 @@ public record Application(ClusterState state, List<String> resources) {
     }
 
     /** Returns whether the ticket is revoked, and no instance is active. */
-    boolean isStopped() {
+    public boolean isStopped() {
         return !isGranted() && !isRunning();
     }
 
