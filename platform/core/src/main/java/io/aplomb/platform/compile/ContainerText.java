@@ -30,7 +30,9 @@ final class ContainerText {
 
     /** Returns the build for an image in a registry. With the name of the transport, Podman completes a short name as Docker and Skopeo do. */
     static String pull(String reference) {
-        return unpack("pull " + ShellQuoting.quoted("docker://" + reference));
+        // That transport accepts no tag before a digest.
+        String name = reference.replaceFirst(":[^:/@]*@", "@");
+        return unpack("pull " + ShellQuoting.quoted("docker://" + name));
     }
 
     /** Returns the build for an archive on the machine. */
