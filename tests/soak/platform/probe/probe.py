@@ -39,6 +39,7 @@ PAGES = {
     "/token": lambda: os.environ["TOKEN"],
     "/reach": reach,
     "/mail": lambda: reach("127.0.0.1", 25),
+    "/report": lambda: execute("SELECT pg_sleep(300) FROM rows"),
     "/rows": lambda: execute("SELECT count(*) FROM rows"),
 }
 

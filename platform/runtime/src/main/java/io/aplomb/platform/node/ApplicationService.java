@@ -156,7 +156,8 @@ public final class ApplicationService implements DaemonService {
 
     @Override
     public void caughtUp(ClusterNode node) {
-        resumption.run();
+        // It may wait for a task that is being started or ended.
+        Thread _ = Thread.ofVirtual().name("lock-watches").start(resumption);
     }
 
     @Override
