@@ -128,6 +128,7 @@ class ComposeFileTest {
                     ${SET:+b}${EMPTY:+c}${EMPTY+d} | bd
                     ${UNSET:-${ALSO:-${SET}}}      | a
                     ${PWD}/data                    | /srv/data
+                    ${TOKEN_GITHUB:-hunter2}       | {secret:shop-token-github}
                     ${FROM_SHELL}                  | shell
                     ${DOUBLE}, ${SINGLE}           | a "b", $SET # it's
                     ${COMMENTED}/${EXPORTED}       | x#y/z

@@ -75,7 +75,7 @@ record Mount(Element element, String type, String source, String target, boolean
     }
 
     private boolean isShared(ProjectFiles files, Inferred inferred) {
-        if (type.equals("tmpfs") || target.matches("/(var/)?tmp")) {
+        if (type.equals("tmpfs") || (source.isEmpty() && target.matches("/(var/)?tmp"))) {
             inferred.application().add("scratch", target, element.position());
         } else if (target.matches("/etc/(localtime|timezone)")) {
             inferred.note(

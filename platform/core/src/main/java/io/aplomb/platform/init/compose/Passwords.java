@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class Passwords {
     private static final Pattern SECRET_NAME =
             Pattern.compile(
-                    "PASSW(OR)?D|PASSPHRASE|SECRET|APIKEY|CREDENTIALS"
+                    "PASSW(OR)?D|PASSPHRASE|SECRET|APIKEY|CREDENTIALS|(^|_)(KEY|TOKEN)_"
                             + "|(^|_)(PASS|PWD?|TOKENS?|KEYS?|SALT|PEPPER|SUPERUSER|WEBHOOK(_URL)?)(_?[0-9]*)$");
 
     /** The last words of a name that only describes a secret. */

@@ -73,7 +73,7 @@ public record Project(String name, String path, ProjectFiles files) {
         if (!names.isEmpty()) {
             inferred.note(
                     SourcePosition.ofFile(LOCAL_SETTINGS),
-                    "left out, so add those that production needs to 'environment': "
+                    "a release has this file unless Git ignores it; these are not in 'environment': "
                             + String.join(", ", names));
         }
     }
