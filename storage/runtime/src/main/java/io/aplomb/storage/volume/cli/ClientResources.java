@@ -1,6 +1,7 @@
 package io.aplomb.storage.volume.cli;
 
 import io.aplomb.host.command.CommandFailure;
+import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.node.ExportAgent;
 import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
@@ -84,6 +85,17 @@ final class ClientResources {
         if (!ExportAgent.isClientList(clients)) {
             throw CommandFailure.because(
                     "--clients takes addresses and networks, such as 192.0.2.0/24");
+        }
+        if (call.volume(name)
+                .definition()
+                .options()
+                .entrySet()
+                .containsAll(Safety.CLIENT_PERMISSIONS.entrySet())) {
+            throw CommandFailure.because(
+                    "the bricks of %s check no permissions, and an NFS server relies on them"
+                            .formatted(name),
+                    "  run 'gluster volume set %s features.acl on' on a server, and restart the bricks one at a time"
+                            .formatted(name));
         }
         refuse(namesInUse(call, resource));
         for (String node : nodes) {

@@ -9,6 +9,7 @@ import io.aplomb.storage.volume.VolumeSpec;
 import io.aplomb.storage.volume.node.VolumeResources;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -57,7 +58,7 @@ final class CreateCommand {
         if (call.arguments().has(CACHE) && spec.mount().isEmpty()) {
             throw CommandFailure.because("--cache goes with --mount and --on");
         }
-        call.accept(new LocalVolumeAdmin(call).ensure(spec));
+        call.accept(new LocalVolumeAdmin(call).ensure(spec, Map.of()));
         if (call.arguments().has(CACHE)) {
             call.pcs("resource meta %s %s=true".formatted(spec.name(), VolumeResources.CACHE));
         }

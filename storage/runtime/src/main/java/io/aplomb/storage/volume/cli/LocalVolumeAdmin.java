@@ -30,6 +30,12 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
     @Override
     public Outcome ensure(VolumeSpec spec)
             throws CommandFailure, IOException, InterruptedException {
+        return ensure(spec, Safety.CLIENT_PERMISSIONS);
+    }
+
+    /** Like {@link #ensure(VolumeSpec)}, with the further options that a new volume gets. */
+    Outcome ensure(VolumeSpec spec, Map<String, String> options)
+            throws CommandFailure, IOException, InterruptedException {
         String name = CreateCommand.validName(spec.name());
         List<String> nodes = call.nodes(String.join(",", spec.nodes()));
         Optional<String> arbiter = arbiter(spec, nodes);
@@ -53,7 +59,7 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         if (known.isEmpty()) {
             boolean begun = isBegun(spec, bricks);
             check(spec, bricks, mount, begun);
-            create(spec, bricks, arbiter.isPresent(), begun);
+            create(spec, bricks, arbiter.isPresent(), begun, options);
         } else if (mount.isPresent() && !mounted) {
             ClientResources.refuse(mountObstacles(spec, mount.get()));
         }
@@ -178,7 +184,12 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         return errors;
     }
 
-    private void create(VolumeSpec spec, NewBricks bricks, boolean hasArbiter, boolean begun)
+    private void create(
+            VolumeSpec spec,
+            NewBricks bricks,
+            boolean hasArbiter,
+            boolean begun,
+            Map<String, String> options)
             throws CommandFailure, IOException, InterruptedException {
         String name = spec.name();
         call.progress("joining the servers");
@@ -199,7 +210,9 @@ record LocalVolumeAdmin(VolumeCall call) implements VolumeAdmin {
         if (!definition.started()) {
             gluster.set(name, Safety.missingOptions(definition));
             gluster.set(name, Safety.TLS_OPTIONS);
-            gluster.set(name, Safety.CLIENT_PERMISSIONS);
+            if (!options.isEmpty()) {
+                gluster.set(name, options);
+            }
             gluster.set(name, Tuning.missingOptions(definition));
             gluster.change("start", name, List.of());
         }
