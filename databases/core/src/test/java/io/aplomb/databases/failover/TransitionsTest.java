@@ -635,6 +635,7 @@ class TransitionsTest {
     @Test
     void switchover_toAReplicaThatIsNoVoter_makesTheFormerPrimaryAVoter() throws Exception {
         apply(new Change.SetVoters(1, Set.of("b"), true));
+        apply(new Change.Report("c", 1, State.STREAMING, ServerProblems.NONE));
         apply(new Change.Switchover("c", 0, false));
         apply(new Change.HandedOver(1, at(9)));
         freeze("b", 9);
