@@ -28,7 +28,10 @@ final class ContainerText {
 
     private ContainerText() {}
 
-    /** Returns the build for an image in a registry. With the name of the transport, Podman completes a short name as Docker and Skopeo do. */
+    /**
+     * Returns the build for an image in a registry. With the name of the transport, Podman
+     * completes a short name as Docker and Skopeo do.
+     */
     static String pull(String reference) {
         // That transport accepts no tag before a digest.
         String name = reference.replaceFirst(":[^:/@]*@", "@");

@@ -60,7 +60,9 @@ record Service(String name, Element element, String image, Map<String, Setting> 
     }
 
     private static String tagged(String image) {
-        return image.substring(image.lastIndexOf('/') + 1).contains(":") ? image : image + ":latest";
+        return image.substring(image.lastIndexOf('/') + 1).contains(":")
+                ? image
+                : image + ":latest";
     }
 
     SourcePosition position() {
