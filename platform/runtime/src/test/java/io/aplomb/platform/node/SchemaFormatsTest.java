@@ -70,6 +70,7 @@ class SchemaFormatsTest {
                     "JournalStore.TYPE",
                     "NetworkState.DRILL",
                     "NetworkState.KEY",
+                    "SiteValkey.KEYS",
                     "UndeliveredAlerts.TYPE");
 
     /** Only adds lines, and only for a version that has not been released. */
