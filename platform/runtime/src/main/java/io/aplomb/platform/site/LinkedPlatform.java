@@ -99,12 +99,12 @@ final class LinkedPlatform implements SitePlatform {
                 .forEach(set -> obstacles.add(set.name() + " has no primary"));
         try {
             SiteVersion version = context.version();
-            boolean unfinished =
+            boolean releasing =
                     !version.applied().bundle().isEmpty()
                             && !PlatformService.history(state).describes(state.cib());
             return new Report(
                     version.applied().version(),
-                    unfinished,
+                    releasing || PlatformService.read(state, RunValue.RESTORE).isUnfinished(),
                     version.wanted(),
                     version.changedMs(),
                     version.failure(),

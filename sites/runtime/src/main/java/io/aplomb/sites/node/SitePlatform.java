@@ -20,8 +20,8 @@ public interface SitePlatform {
      * The state of one site's platform. Immutable.
      *
      * @param version identifies the file and the releases that the site has; empty for none
-     * @param unfinished whether an application differs from that version, because a release has not
-     *     ended
+     * @param unfinished whether a release or a restore has not ended, so that the applications may
+     *     not match that version or their data
      * @param wanted the active site's version, as far as this site knows it; empty if it does not
      * @param changedMs when the active site last applied that version
      * @param failure why the standby site has not followed that change, or empty

@@ -62,8 +62,8 @@ record StandbyReadiness(
                         .filter(SitePlatform.Report::unfinished)
                         .isPresent()) {
             found.add(
-                    "%s lacks a release that has not ended at %s; if no command is running, finish it there: aplomb apply"
-                            .formatted(standbyName(), site.ticket().holder()));
+                    "a release or a restore has not ended at %s; if no command is running there, repeat the restore, or finish the release: aplomb apply"
+                            .formatted(site.ticket().holder()));
         }
         standby().flatMap(SiteReport.Readiness::platform).stream()
                 .flatMap(report -> report.obstacles().stream())
