@@ -196,6 +196,26 @@ class AgentAccountTest {
 
     @Test
     void outgoing_refusesOtherDestinations_byTheFirstRuleThatMatches() throws Exception {
+        assertThat(refusedConnections())
+                .containsExactly(
+                        "127.0.1.9 9471 0",
+                        "127.0.2.9 9472 0",
+                        "127.0.2.9 9471 4",
+                        "127.0.3.9 9472 4",
+                        "127.0.3.9 9473 0",
+                        "127.0.0.1 9474 0",
+                        "NoNewPrivs 1");
+    }
+
+    @Test
+    void outgoing_withPortRules_seesTheRealPort_andLetsPodmanMapItsUsers() throws Exception {
+        parameters.put("port_rules", "connect:9474:9471");
+
+        assertThat(refusedConnections()).endsWith("127.0.0.1 9474 2", "NoNewPrivs 0");
+    }
+
+    /** Returns how many of four attempts were refused for each address, and no_new_privs. */
+    private List<String> refusedConnections() throws Exception {
         assumeTrue(ControlGroup.belowOwn("test").isPresent(), "needs control groups");
         RequiredTool.path("python3");
         Files.writeString(
@@ -212,26 +232,16 @@ class AgentAccountTest {
                             except OSError as error:
                                 refused += isinstance(error, PermissionError)
                     print(host, port, refused)
-                print(open("/proc/self/status").read().split("NoNewPrivs:")[1].split()[0])
+                print("NoNewPrivs", open("/proc/self/status").read().split("NoNewPrivs:")[1].split()[0])
                 """);
         parameters.put("directory", own.toString());
         parameters.put("command", "python3 connect.py >refused && touch done; exec sleep 1000");
         parameters.put("health", "test -e done");
         parameters.put("outgoing", "127.0.1.9 !9471 127.0.2.0/24 2001:db8::/32 9473 9474");
-        // The rules see the port that a TCP connection really gets.
-        parameters.put("port_rules", "connect:9474:9471");
 
         start();
 
-        assertThat(Files.readAllLines(own.resolve("refused")))
-                .containsExactly(
-                        "127.0.1.9 9471 0",
-                        "127.0.2.9 9472 0",
-                        "127.0.2.9 9471 4",
-                        "127.0.3.9 9472 4",
-                        "127.0.3.9 9473 0",
-                        "127.0.0.1 9474 2",
-                        "1");
+        return Files.readAllLines(own.resolve("refused"));
     }
 
     private Path prepareTomcat(String user) throws IOException {
