@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,11 @@ public final class ExclusionPlanner {
     /**
      * The input of a round.
      *
+     * @param requirements the requirements while the given nodes are excluded. It is called in the
+     *     round that learns of an exclusion, because a replica that has lost its primary counts as
+     *     a complete copy only if that primary is excluded.
      * @param reports see {@link PathProber#reports}
+     * @param storeFailed whether this node cannot keep the log, as on a read-only disk
      * @param committed the list in this node's state, or {@link Exclusions#NONE} while that may be
      *     old
      * @param leads whether this node is the established leader
@@ -51,9 +56,10 @@ public final class ExclusionPlanner {
      */
     public record Facts(
             Nodes nodes,
-            Requirements requirements,
+            Function<Set<String>, Requirements> requirements,
             Map<String, PathReport> reports,
             PortChecks.Result ports,
+            boolean storeFailed,
             Exclusions committed,
             boolean leads,
             long nowMs,
@@ -97,13 +103,14 @@ public final class ExclusionPlanner {
         resigned.remove(self);
         Map<String, PathFault> excluded = new HashMap<>(resigned);
         excluded.putAll(known.nodes());
-        observe(facts, graph, excluded.keySet());
+        Requirements needs = facts.requirements().apply(Set.copyOf(excluded.keySet()));
+        observe(facts, needs, graph, excluded.keySet());
         if (facts.nowMs() - resignedMs >= RESIGNATION_MS) {
             resignation = null;
         }
         Optional<Exclusions> commit = Optional.empty();
         if (facts.leads() && resignation == null) {
-            commit = lead(facts, graph, excluded);
+            commit = lead(facts, needs, graph, excluded);
         } else {
             settledMs = facts.nowMs();
         }
@@ -116,10 +123,25 @@ public final class ExclusionPlanner {
                 Map.copyOf(excluded),
                 Set.copyOf(resigned.keySet()),
                 commit,
-                new DaemonReport(known, heard, facts.ports()));
+                new DaemonReport(known, heard, facts.ports(), unusable(facts, graph)));
     }
 
-    private void observe(Facts facts, PathGraph graph, Set<String> excluded) {
+    /**
+     * Returns the nodes that lack a store, or both a daemon and a session. The leader may not hear
+     * them, so each node passes on what it knows at first hand.
+     */
+    private Set<String> unusable(Facts facts, PathGraph graph) {
+        return select(
+                facts.nodes().all(),
+                node ->
+                        node.equals(self)
+                                ? facts.storeFailed()
+                                : graph.lacksStore(node)
+                                        || (graph.lacksDaemon(node)
+                                                && !facts.nodes().online().contains(node)));
+    }
+
+    private void observe(Facts facts, Requirements needs, PathGraph graph, Set<String> excluded) {
         long nowMs = facts.nowMs();
         boolean continuous = nowMs - lastMs < MAX_GAP_MS;
         lastMs = nowMs;
@@ -130,7 +152,8 @@ public final class ExclusionPlanner {
                             && ServingSet.without(facts.nodes().online(), facts.nodes().witnesses())
                                     .stream()
                                     .filter(peer ->
-                                            !excluded.contains(peer) && !isExempt(facts, peer))
+                                            !excluded.contains(peer)
+                                                    && !isExempt(facts, needs, peer))
                                     .allMatch(peer -> graph.isGood(node, peer));
             histories
                     .computeIfAbsent(node, _ -> new NodeHistory(nowMs))
@@ -143,10 +166,11 @@ public final class ExclusionPlanner {
     }
 
     private Optional<Exclusions> lead(
-            Facts facts, PathGraph graph, Map<String, PathFault> excluded) {
-        Map<String, PathFault> next = new HashMap<>(decide(facts, graph, excluded));
+            Facts facts, Requirements needs, PathGraph graph, Map<String, PathFault> excluded) {
+        Map<String, PathFault> next = new HashMap<>(decide(facts, needs, graph, excluded));
         next.keySet()
-                .removeIf(node -> !facts.nodes().all().contains(node) || isExempt(facts, node));
+                .removeIf(node ->
+                        !facts.nodes().all().contains(node) || isExempt(facts, needs, node));
         if (next.containsKey(self)
                 && facts.nodes().canLead(self)
                 && facts.nodes()
@@ -165,7 +189,7 @@ public final class ExclusionPlanner {
     }
 
     private Map<String, PathFault> decide(
-            Facts facts, PathGraph graph, Map<String, PathFault> excluded) {
+            Facts facts, Requirements needs, PathGraph graph, Map<String, PathFault> excluded) {
         long nowMs = facts.nowMs();
         Nodes nodes = facts.nodes();
         Set<String> present = select(nodes.all(), graph::isPresent);
@@ -177,17 +201,15 @@ public final class ExclusionPlanner {
         ServingSet choice =
                 new ServingSet(
                         nodes,
-                        facts.requirements(),
+                        needs,
                         graph,
                         present,
                         select(
                                 present,
-                                node -> history(node).hasArrived(nowMs) && !isExempt(facts, node)),
-                        select(
-                                present,
                                 node ->
-                                        nodes.online().contains(node)
-                                                || history(node).wouldJoin(nowMs)),
+                                        history(node).hasArrived(nowMs)
+                                                && !isExempt(facts, needs, node)),
+                        select(present, node -> isUsable(facts, graph, node)),
                         excluded.keySet(),
                         select(present, node -> history(node).mayReturn(nowMs)));
         Optional<Set<String>> best = choice.choose(self);
@@ -205,6 +227,16 @@ public final class ExclusionPlanner {
         }
         boolean clear = best.isPresent() && choice.isBeyondDoubt(best.get());
         return clear || nowMs - settledMs >= SETTLING_MS ? next : excluded;
+    }
+
+    /**
+     * Returns whether a node can keep its session, or would get one. An exclusion is not the only
+     * reason to have none: a node with a read-only disk must not return in place of one that works.
+     */
+    private boolean isUsable(Facts facts, PathGraph graph, String node) {
+        return !graph.isUnusable(node)
+                && (facts.nodes().online().contains(node)
+                        || history(node).wouldJoin(facts.nowMs()));
     }
 
     /**
@@ -235,9 +267,8 @@ public final class ExclusionPlanner {
         return next;
     }
 
-    private static boolean isExempt(Facts facts, String node) {
-        return facts.nodes().voters().size() < MIN_VOTERS
-                || facts.requirements().exempt().contains(node);
+    private static boolean isExempt(Facts facts, Requirements needs, String node) {
+        return facts.nodes().voters().size() < MIN_VOTERS || needs.exempt().contains(node);
     }
 
     private NodeHistory history(String node) {

@@ -6,6 +6,7 @@ import com.google.protobuf.Parser;
 import io.aplomb.base.EnumMapping;
 import io.aplomb.cluster.path.proto.PathProto;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -51,6 +52,7 @@ public final class PathCodec {
                 .setPortReliable(report.ports().reliable())
                 .setPortFailing(report.ports().failing())
                 .setPortBlocked(report.ports().blocked())
+                .addAllUnusable(report.unusable())
                 .build()
                 .toByteString();
     }
@@ -92,7 +94,8 @@ public final class PathCodec {
                         in.getPortServer(),
                         in.getPortReliable(),
                         in.getPortFailing(),
-                        in.getPortBlocked()));
+                        in.getPortBlocked()),
+                Set.copyOf(in.getUnusableList()));
     }
 
     private static PathProto.Report toProto(PathReport report) {

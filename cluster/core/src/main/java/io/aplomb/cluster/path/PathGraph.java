@@ -29,6 +29,16 @@ final class PathGraph {
         return report != null && report.daemon().isEmpty();
     }
 
+    /** Returns whether any report lists a node among the {@link DaemonReport#unusable}. */
+    boolean isUnusable(String node) {
+        return daemons.values().stream().anyMatch(report -> report.unusable().contains(node));
+    }
+
+    /** Returns whether a node's own report lists it as unusable. */
+    boolean lacksStore(String node) {
+        return daemons.getOrDefault(node, DaemonReport.ABSENT).unusable().contains(node);
+    }
+
     /** Returns whether a node exchanges packets with any other. */
     boolean isPresent(String node) {
         for (String other : reports.keySet()) {

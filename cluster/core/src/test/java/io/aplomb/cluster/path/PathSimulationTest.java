@@ -122,6 +122,64 @@ final class PathSimulationTest {
     }
 
     @Test
+    void excludedPrimary_duringTheElection_doesNotDisplaceItsSuccessor() {
+        forSeeds(
+                FIVE,
+                (cluster, _) -> {
+                    cluster.promotes = false;
+                    cluster.impaired.add("a");
+                    cluster.between("a", "b", Fault.CUT);
+                    assertStaysOnline(cluster, "b", 10_000);
+                    assertThat(cluster.excluded()).containsExactly("a");
+                });
+    }
+
+    @Test
+    void primaryWithAReadOnlyDisk_cutFromItsReplica_replicaTakesOver() {
+        forSeeds(
+                THREE,
+                (cluster, random) -> {
+                    cluster.promotes = false;
+                    cluster.faults.put(new Link("b", "a"), Fault.CUT);
+                    cluster.run(random.nextInt(2_000));
+                    cluster.withoutStore.add("a");
+                    assertStaysOnline(cluster, "b", 5_000);
+                    cluster.promotes = true;
+                    assertStaysOnline(cluster, "b", 70_000);
+                    assertThat(cluster.serves()).isTrue();
+                });
+    }
+
+    @Test
+    void onlyCompleteCopy_cannotJoin_displacesNoOtherNode() {
+        forSeeds(
+                FIVE,
+                (cluster, random) -> {
+                    cluster.promotes = false;
+                    cluster.impaired.add("a");
+                    cluster.between("a", "b", Fault.CUT);
+                    cluster.run(5_000);
+                    pick(random, List.of(cluster.withoutStore, cluster.withoutDaemon)).add("a");
+                    cluster.run(3_000);
+                    cluster.synchronous = false;
+                    assertStaysOnline(cluster, "b", 5_000);
+
+                    cluster.withoutStore.clear();
+                    cluster.withoutDaemon.clear();
+                    cluster.run(5_000);
+                    assertThat(cluster.excluded()).containsExactly("b");
+                    assertThat(cluster.serves()).isTrue();
+                });
+    }
+
+    private static void assertStaysOnline(SimulatedPaths cluster, String node, long durationMs) {
+        for (long passedMs = 0; passedMs < durationMs; passedMs += 100) {
+            cluster.run(100);
+            assertThat(cluster.online).contains(node);
+        }
+    }
+
+    @Test
     void toleratedFaultsAndOverload_excludeNobody() {
         forSeeds(
                 THREE,

@@ -28,6 +28,7 @@ final class SimulatedPaths {
     final Map<Link, Fault> faults = new HashMap<>();
     final Set<String> paused = new HashSet<>();
     final Set<String> withoutDaemon = new HashSet<>();
+    final Set<String> withoutStore = new HashSet<>();
     final Set<String> impaired = new HashSet<>();
     final Set<String> exempt = new HashSet<>();
     final Set<String> online = new TreeSet<>();
@@ -36,6 +37,9 @@ final class SimulatedPaths {
     String primary = "a";
     boolean synchronous = true;
     boolean replicates = true;
+
+    /** Whether a replica replaces a lost primary. False prolongs the election. */
+    boolean promotes = true;
 
     /** The share of all connections to the database that its listen queue drops. */
     double overflow;
@@ -209,22 +213,14 @@ final class SimulatedPaths {
         node.applied = applied;
         node.plannedMs = nowMs;
         Set<String> all = Set.copyOf(names);
-        Requirements requirements =
-                new Requirements(
-                        List.of(
-                                Requirements.Part.anyOf(
-                                        synchronous ? List.of("a", "b") : List.of(primary))),
-                        impaired,
-                        Set.of(primary),
-                        exempt,
-                        Optional.empty());
         ExclusionPlanner.Plan plan =
                 node.planner.plan(
                         new ExclusionPlanner.Facts(
                                 new Nodes(all, all, Set.of("w"), online),
-                                requirements,
+                                this::requirements,
                                 reports,
                                 node.port.result(TIMEOUT_MS, nowMs),
+                                withoutStore.contains(name),
                                 applied,
                                 name.equals(leader) && isMajority(peer -> hears(name, peer)),
                                 nowMs,
@@ -240,13 +236,27 @@ final class SimulatedPaths {
         }
     }
 
+    /** As in a platform, a replica without its primary counts only if that primary is excluded. */
+    private Requirements requirements(Set<String> excluded) {
+        boolean twoCopies = synchronous && (online.contains(primary) || excluded.contains(primary));
+        return new Requirements(
+                List.of(Requirements.Part.anyOf(twoCopies ? List.of("a", "b") : List.of(primary))),
+                impaired,
+                Set.of(primary),
+                exempt,
+                Optional.empty());
+    }
+
     private boolean isMajority(Predicate<String> condition) {
         return names.stream().filter(condition).count() > names.size() / 2;
     }
 
     private boolean canLead(String name) {
-        return !node(name).resigned
-                && isMajority(peer -> hasTcp(name, peer) && !node(peer).resigned);
+        return votes(name) && isMajority(peer -> hasTcp(name, peer) && votes(peer));
+    }
+
+    private boolean votes(String name) {
+        return !node(name).resigned && !withoutStore.contains(name);
     }
 
     /** Small packets are enough to win an election and to stay the leader, but not to commit. */
@@ -254,8 +264,8 @@ final class SimulatedPaths {
         Predicate<String> eligible =
                 name ->
                         !name.equals("w")
-                                && !node(name).resigned
-                                && isMajority(peer -> hears(name, peer) && !node(peer).resigned);
+                                && votes(name)
+                                && isMajority(peer -> hears(name, peer) && votes(peer));
         if (eligible.test(leader)) {
             ledMs = nowMs;
         } else if (nowMs - ledMs >= ELECTION_MS) {
@@ -268,12 +278,12 @@ final class SimulatedPaths {
     }
 
     private void updateSession(String name, Node node) {
-        if (isMajority(peer -> hears(name, peer))) {
+        if (isMajority(peer -> hears(name, peer)) && !withoutStore.contains(name)) {
             node.leasedMs = nowMs;
         }
         if (node.excluded || nowMs - node.leasedMs > TIMEOUT_MS) {
             online.remove(name);
-        } else if (hasTcp(leader, name)) {
+        } else if (hasTcp(leader, name) && !withoutDaemon.contains(name)) {
             online.add(name);
         }
     }
@@ -289,7 +299,10 @@ final class SimulatedPaths {
                     && (!online.contains(replica()) || nowMs - replicatedMs > REPLICA_TIMEOUT_MS)) {
                 synchronous = false;
             }
-        } else if (synchronous && online.contains(replica()) && hasTcp(leader, replica())) {
+        } else if (promotes
+                && synchronous
+                && online.contains(replica())
+                && hasTcp(leader, replica())) {
             primary = replica();
             synchronous = false;
             nodes.values().forEach(node -> node.port = new PortChecks(primary, nowMs));

@@ -8,15 +8,12 @@ import io.aplomb.cluster.controller.FencingRecord;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.path.PathFault;
-import io.aplomb.cluster.path.Requirements;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * This machine's node of a running cluster, as used by the command implementations.
@@ -67,11 +64,8 @@ public interface ClusterNode {
     /**
      * Makes this node probe its network paths, and take part in excluding the nodes whose paths are
      * faulty. Call it at most once.
-     *
-     * @param requirements returns what the service needs in a state, or empty if there is no
-     *     service yet. It must not block
      */
-    default void supervisePaths(Function<ClusterState, Optional<Requirements>> requirements) {}
+    default void supervisePaths(RequirementsSource requirements) {}
 
     /** Returns the nodes that are excluded because of their network paths, by name. */
     default Map<String, PathFault> excluded() {

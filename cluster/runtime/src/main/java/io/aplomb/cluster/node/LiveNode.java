@@ -23,7 +23,6 @@ import io.aplomb.cluster.link.Peer;
 import io.aplomb.cluster.model.SafetySettings;
 import io.aplomb.cluster.notify.AlertService;
 import io.aplomb.cluster.path.PathFault;
-import io.aplomb.cluster.path.Requirements;
 import io.aplomb.cluster.pki.ClusterIdentity;
 import io.aplomb.cluster.pki.NodeSubject;
 import io.aplomb.cluster.secret.SecretSource;
@@ -44,7 +43,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -364,7 +362,7 @@ final class LiveNode implements ClusterNode {
     }
 
     @Override
-    public void supervisePaths(Function<ClusterState, Optional<Requirements>> requirements) {
+    public void supervisePaths(RequirementsSource requirements) {
         paths.start(requirements);
     }
 

@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +68,7 @@ final class PathSupervisor implements AutoCloseable {
     private final ExclusionPlanner planner;
     private final Loop loop = new Loop("paths", this::round, this::pauseMs).onPlatformThread();
     private final AtomicBoolean committing = new AtomicBoolean();
-    private volatile Function<ClusterState, Optional<Requirements>> source = _ -> Optional.empty();
+    private volatile RequirementsSource source = (_, _) -> Optional.empty();
     private volatile Map<String, PathFault> excluded = Map.of();
 
     /** The latest state since this node has caught up. A replayed state must exclude nobody. */
@@ -77,6 +76,7 @@ final class PathSupervisor implements AutoCloseable {
 
     // The following fields belong to the loop.
     private @Nullable ClusterState evaluated;
+    private Set<String> evaluatedExclusions = Set.of();
     private Optional<Requirements> requirements = Optional.empty();
     private Set<String> resigned = Set.of();
     private @Nullable PortProbe port;
@@ -96,7 +96,7 @@ final class PathSupervisor implements AutoCloseable {
     }
 
     /** Starts the thread. Call it at most once. */
-    void start(Function<ClusterState, Optional<Requirements>> requirementsOf) {
+    void start(RequirementsSource requirementsOf) {
         source = requirementsOf;
         watchdog.onPaths(loop::wake);
         node.subscribeState(this::stateChanged);
@@ -128,12 +128,9 @@ final class PathSupervisor implements AutoCloseable {
     private void round() throws IOException {
         ClusterState caughtUp = current;
         ClusterState state = caughtUp == null ? node.state() : caughtUp;
-        if (state != evaluated) {
-            requirements = source.apply(state);
-            evaluated = state;
-        }
+        Requirements needs = requirements(state, excluded.keySet()).orElse(null);
         Member self = state.membership().find(node.self()).orElse(null);
-        if (requirements.isEmpty() || self == null) {
+        if (needs == null || self == null) {
             return;
         }
         // The probes are too infrequent for the timeout of the fast profile.
@@ -146,9 +143,10 @@ final class PathSupervisor implements AutoCloseable {
                 planner.plan(
                         new ExclusionPlanner.Facts(
                                 nodes,
-                                requirements.get(),
+                                names -> requirements(state, names).orElse(needs),
                                 watchdog.paths(),
-                                checkPort(state, requirements.get(), timeoutMs),
+                                checkPort(state, needs, timeoutMs),
+                                store.hasFailed(),
                                 caughtUp == null
                                         ? Exclusions.NONE
                                         : TYPE.read(state, NAME).orElse(Exclusions.NONE),
@@ -163,6 +161,15 @@ final class PathSupervisor implements AutoCloseable {
         if (plan.commit().isPresent()) {
             commit(state, plan.commit().get(), nodes);
         }
+    }
+
+    private Optional<Requirements> requirements(ClusterState state, Set<String> exclusions) {
+        if (state != evaluated || !exclusions.equals(evaluatedExclusions)) {
+            requirements = source.in(state, exclusions);
+            evaluated = state;
+            evaluatedExclusions = exclusions;
+        }
+        return requirements;
     }
 
     private boolean leads(ClusterState state) {
@@ -256,8 +263,6 @@ final class PathSupervisor implements AutoCloseable {
                     .filter(name -> !faults.containsKey(name))
                     .forEach(name -> LOG.info("{} may serve again", name));
             excluded = faults;
-            evaluated = null; // the requirements may depend on the exclusions
-
             inputs.accept(new Input.Excluded(causes));
         }
         String own = causes.get(node.self());

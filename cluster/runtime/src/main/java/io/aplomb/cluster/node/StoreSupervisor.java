@@ -171,6 +171,11 @@ final class StoreSupervisor implements AutoCloseable {
                 : Integer.MAX_VALUE;
     }
 
+    /** Returns whether this node's store is out of service. */
+    boolean hasFailed() {
+        return !failure.isEmpty();
+    }
+
     /** Returns a description of a failed store on this or another node, or the empty string. */
     String problem() {
         if (removed) {

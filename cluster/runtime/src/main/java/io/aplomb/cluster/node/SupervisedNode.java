@@ -8,7 +8,6 @@ import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.controller.Membership;
 import io.aplomb.cluster.controller.Reply;
 import io.aplomb.cluster.path.PathFault;
-import io.aplomb.cluster.path.Requirements;
 import io.aplomb.cluster.store.Store;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,12 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +41,7 @@ final class SupervisedNode implements ClusterNode {
     private final StateFeed feed = new StateFeed();
 
     private volatile LiveNode node;
-    private @Nullable Function<ClusterState, Optional<Requirements>> requirements;
+    private @Nullable RequirementsSource requirements;
     private boolean stopped;
 
     /** A function that starts a node, as {@link LiveNode#start} does. */
@@ -189,7 +186,7 @@ final class SupervisedNode implements ClusterNode {
     }
 
     @Override
-    public void supervisePaths(Function<ClusterState, Optional<Requirements>> source) {
+    public void supervisePaths(RequirementsSource source) {
         lock.lock();
         try {
             requirements = source;

@@ -155,7 +155,7 @@ public final class AlarmService implements DaemonService {
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         context = daemon;
-        node.supervisePaths(new PlatformRequirements(node)::in);
+        node.supervisePaths(new PlatformRequirements(node));
         AtomicReference<Map<String, Long>> online = new AtomicReference<>(Map.of());
         var _ =
                 node.subscribeState(state -> {

@@ -4,6 +4,7 @@ import io.aplomb.cluster.controller.ClusterState;
 import io.aplomb.cluster.controller.Member;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.cluster.node.RequirementsSource;
 import io.aplomb.cluster.path.Requirements;
 import io.aplomb.databases.node.SetStore;
 import io.aplomb.platform.alarm.Alarm;
@@ -21,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The source of a platform's {@link Requirements} for its cluster node. Not thread-safe. */
-final class PlatformRequirements {
+final class PlatformRequirements implements RequirementsSource {
     private final ClusterNode node;
     private @Nullable Element configuration;
     private @Nullable ServiceNeeds needs;
@@ -31,8 +32,8 @@ final class PlatformRequirements {
         this.node = node;
     }
 
-    /** Returns the requirements, or empty if the cluster is not a platform. */
-    Optional<Requirements> in(ClusterState state) {
+    @Override
+    public Optional<Requirements> in(ClusterState state, Set<String> excluded) {
         if (!PlatformService.isApplied(state)) {
             return Optional.empty();
         }
@@ -44,7 +45,6 @@ final class PlatformRequirements {
                             OffsetDateTime.now(ZoneOffset.UTC));
             configuration = state.configuration();
         }
-        Set<String> excluded = node.excluded().keySet();
         working.retainAll(needs.instancesOn(excluded));
         working.addAll(workingResources(state));
         VolumeStore volumes = new VolumeStore(node);
