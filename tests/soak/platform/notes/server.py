@@ -1,9 +1,10 @@
 """The application of the drills. Its health page is trivial. Every other page writes 4 kB to the database and to a shared file.
 
 With a Valkey, a note's key is acknowledged before its row is written. /lost counts the rows that have no key.
+The file is written last, so the status 507, for bricks within their reserve, shows that the key and the row were written.
 /pinned is a planted defect: that page also needs the machine 192.0.2.11.
 """
-import contextlib, functools, os, secrets, socket
+import contextlib, errno, functools, os, secrets, socket
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import psycopg2, pymysql, redis
@@ -56,7 +57,7 @@ class Pages(BaseHTTPRequestHandler):
             status, text = 200, {"/health": lambda: "ok", "/lost": count_lost_keys}.get(self.path, write_note)()
         except (OSError, DRIVER.Error, redis.RedisError) as error:
             print(error, flush=True)
-            status, text = 500, "failed"
+            status, text = 507 if getattr(error, "errno", None) == errno.EFBIG else 500, "failed"
         self.send_response(status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()

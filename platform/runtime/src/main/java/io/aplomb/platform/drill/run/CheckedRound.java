@@ -61,6 +61,9 @@ record CheckedRound(Drill drill, Clients.Work work, Duration limit) {
                     trial.watch().expectFailingPages();
                 } else if (condition.equals(Optional.of(Condition.CLOCK_SKEW))) {
                     trial.watch().expectSkewedClock();
+                } else if (condition.equals(Optional.of(Condition.LOW_DISK))
+                        && site.platform().files().isPresent()) {
+                    trial.watch().expectNoSpaceForFiles();
                 }
                 result =
                         trial.run(

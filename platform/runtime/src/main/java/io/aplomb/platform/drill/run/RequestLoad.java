@@ -57,6 +57,7 @@ public final class RequestLoad implements AutoCloseable {
     private static final int TIMEOUT_MS = 15_000;
 
     private static final int SERVER_ERROR = 500;
+    private static final int INSUFFICIENT_STORAGE = 507;
 
     /** The wait before a client tries the next address, as in RFC 8305, section 5. */
     private static final int ATTEMPT_MS = 250;
@@ -70,8 +71,13 @@ public final class RequestLoad implements AutoCloseable {
     private final Set<Request> inProgress = new HashSet<>();
     private final FailurePeriods outages = new FailurePeriods();
     private final FailurePeriods unserved = new FailurePeriods();
+
+    /** As {@link #unserved}, but without the refusals of {@link #expectNoSpace}. */
+    private final FailurePeriods unexpected = new FailurePeriods();
+
     private final Set<String> failedPaths = new LinkedHashSet<>();
     private List<Page> pages;
+    private boolean lacksSpace;
     private long begun;
     private long dueNs = System.nanoTime();
     private long sent;
@@ -84,7 +90,15 @@ public final class RequestLoad implements AutoCloseable {
             Page page,
             ProbeSeries.Attempt inOutages,
             ProbeSeries.Attempt inUnserved,
+            ProbeSeries.Attempt inUnexpected,
             long startNs) {}
+
+    /** A failed request. {@code lacksSpace} is true for the status 507, Insufficient Storage. */
+    private record Failure(String reason, boolean lacksSpace) {
+        static Optional<Failure> of(IOException cause) {
+            return Optional.of(new Failure(SystemError.reason(cause), false));
+        }
+    }
 
     /** Starts the clients, which request the pages in turn. */
     public RequestLoad(List<Page> pages) {
@@ -106,6 +120,11 @@ public final class RequestLoad implements AutoCloseable {
         return isSteady ? STEADY_INTERVAL_MS : INTERVAL_MS;
     }
 
+    /** Records that the application has no space for files, and may answer 507 for that reason. */
+    synchronized void expectNoSpace() {
+        lacksSpace = true;
+    }
+
     /** Makes the next requests go to other pages. */
     synchronized void redirect(List<Page> others) {
         pages = List.copyOf(others);
@@ -119,7 +138,13 @@ public final class RequestLoad implements AutoCloseable {
         long nowNs = System.nanoTime();
         if (!pages.isEmpty() && (isSteady || limit.admits(nowNs))) {
             Page page = pages.get((int) (begun++ % pages.size()));
-            Request request = new Request(page, outages.begin(dueNs), unserved.begin(dueNs), nowNs);
+            Request request =
+                    new Request(
+                            page,
+                            outages.begin(dueNs),
+                            unserved.begin(dueNs),
+                            unexpected.begin(dueNs),
+                            nowNs);
             dueNs = nowNs + TimeUnit.MILLISECONDS.toNanos(intervalMs());
             inProgress.add(request);
             clients.execute(() -> perform(request));
@@ -131,12 +156,12 @@ public final class RequestLoad implements AutoCloseable {
         try {
             socket = connect(request.page());
         } catch (IOException failure) {
-            ended(request, Optional.of(SystemError.reason(failure)));
+            ended(request, Failure.of(failure));
             return;
         }
         OptionalLong admittedNs = admit();
         if (admittedNs.isPresent()) {
-            Optional<String> failure = exchange(socket, request.page());
+            Optional<Failure> failure = exchange(socket, request.page());
             release(admittedNs.getAsLong());
             ended(request, failure);
             return;
@@ -165,7 +190,7 @@ public final class RequestLoad implements AutoCloseable {
     /** Requests a page, and returns the failure. */
     static Optional<String> fetch(Page page) {
         try {
-            return exchange(connect(page), page);
+            return exchange(connect(page), page).map(Failure::reason);
         } catch (IOException failure) {
             return Optional.of(SystemError.reason(failure));
         }
@@ -180,12 +205,14 @@ public final class RequestLoad implements AutoCloseable {
         return status(connect(page), page);
     }
 
-    private static Optional<String> exchange(Socket plain, Page page) {
+    private static Optional<Failure> exchange(Socket plain, Page page) {
         try {
             int status = status(plain, page);
-            return status < SERVER_ERROR ? Optional.empty() : Optional.of("status " + status);
+            return status < SERVER_ERROR
+                    ? Optional.empty()
+                    : Optional.of(new Failure("status " + status, status == INSUFFICIENT_STORAGE));
         } catch (IOException failure) {
-            return Optional.of(SystemError.reason(failure));
+            return Failure.of(failure);
         }
     }
 
@@ -268,6 +295,7 @@ public final class RequestLoad implements AutoCloseable {
         if (!isLate(request, nowNs)) {
             // A connection alone must not end an outage: the balancer may have no instance.
             unserved.discard(request.inUnserved());
+            unexpected.discard(request.inUnexpected());
         }
         if (isSlow(request, nowNs)) {
             ended(request, Optional.empty());
@@ -285,7 +313,7 @@ public final class RequestLoad implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(nowNs - request.startNs()) > ServiceCheck.ANSWER_MS;
     }
 
-    private synchronized void ended(Request request, Optional<String> failure) {
+    private synchronized void ended(Request request, Optional<Failure> failure) {
         long nowNs = System.nanoTime();
         boolean isSlow = failure.isEmpty() && isSlow(request, nowNs);
         inProgress.remove(request);
@@ -293,11 +321,13 @@ public final class RequestLoad implements AutoCloseable {
         longestNs = Math.max(longestNs, nowNs - request.startNs());
         slow += isSlow ? 1 : 0;
         if (failure.isPresent() && failed++ == 0) {
-            firstFailure = failure.get();
+            firstFailure = failure.get().reason();
         }
         failure.ifPresent(_ -> failedPaths.add(request.page().url().getRawPath()));
         outages.end(request.inOutages(), nowNs, failure.isEmpty() && !isSlow);
         unserved.end(request.inUnserved(), nowNs, failure.isEmpty() && !isLate(request, nowNs));
+        boolean isExpected = failure.map(each -> lacksSpace && each.lacksSpace()).orElse(true);
+        unexpected.end(request.inUnexpected(), nowNs, isExpected && !isLate(request, nowNs));
     }
 
     /** Returns whether there is no outage, and no request is waiting for long. */
@@ -313,11 +343,16 @@ public final class RequestLoad implements AutoCloseable {
         return unserved.until(SystemClock.nowMs());
     }
 
-    /** Returns whether every request of the last {@link ServiceCheck#STABLE_MS} was served. */
+    /** Returns the {@link #failures} apart from timely refusals after {@link #expectNoSpace}. */
+    synchronized List<Period> unexpectedFailures() {
+        return unexpected.until(SystemClock.nowMs());
+    }
+
+    /** Returns whether the last {@link ServiceCheck#STABLE_MS} had no unexpected failure. */
     synchronized boolean isStable() {
         long nowNs = System.nanoTime();
         long sinceMs = SystemClock.nowMs() - ServiceCheck.STABLE_MS;
-        return failures().stream().allMatch(each -> each.toMs() <= sinceMs)
+        return unexpectedFailures().stream().allMatch(each -> each.toMs() <= sinceMs)
                 && inProgress.stream().noneMatch(each -> isLate(each, nowNs));
     }
 

@@ -45,6 +45,14 @@ final class ServiceWatch {
         pagesFail = true;
     }
 
+    /**
+     * Records that the shared files refuse writes, because the bricks are within their reserve. A
+     * page that says so with the status 507 is no needless outage, but still needs an alarm.
+     */
+    void expectNoSpaceForFiles() {
+        requests.expectNoSpace();
+    }
+
     /** Records that one machine's clock is ahead. As the leader, it gives the alarms late times. */
     void expectSkewedClock() {
         skewMs = Condition.SKEW_S * 1000L;
@@ -80,14 +88,16 @@ final class ServiceWatch {
 
     /** Adds the measurements and the violations to the result of clients that have ended. */
     Report.Trial judge(Report.Trial trial) throws InterruptedException {
-        ServiceCheck check = new ServiceCheck(history, requests.failures(), held, limit.toMillis());
+        ServiceCheck check =
+                new ServiceCheck(history, requests.unexpectedFailures(), held, limit.toMillis());
+        ServiceCheck all = new ServiceCheck(history, requests.failures(), held, limit.toMillis());
         List<String> violations = new ArrayList<>();
         if (!pagesFail) {
             check.needlessOutage().ifPresent(violations::add);
         }
-        if (!check.longOutages().isEmpty()) {
+        if (!all.longOutages().isEmpty()) {
             try {
-                check.silentOutage(alarms()).ifPresent(violations::add);
+                all.silentOutage(alarms()).ifPresent(violations::add);
             } catch (IOException unanswered) {
                 violations.add("the alarms could not be read: " + unanswered.getMessage());
             }

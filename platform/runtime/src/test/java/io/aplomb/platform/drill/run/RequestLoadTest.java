@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the load that the measuring clients cause, and the outages that they report. */
@@ -29,6 +30,7 @@ class RequestLoadTest {
     private static final long MS = 1_000_000;
 
     private final AtomicInteger received = new AtomicInteger();
+    private volatile int status = 200;
 
     /** Returns the number of requests in progress after each start, at a site of constant speed. */
     private static List<Integer> concurrency(long responseMs, long durationMs) {
@@ -135,6 +137,27 @@ class RequestLoadTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"507, true, true", "507, false, false", "500, true, false"})
+    void refusal_isExpectedOnlyForLackOfSpace_andRemainsAFailure(
+            int answer, boolean lacksSpace, boolean isExpected) throws Exception {
+        status = answer;
+        HttpServer server = serve(_ -> {});
+        try (RequestLoad load = new RequestLoad(List.of())) {
+            if (lacksSpace) {
+                load.expectNoSpace();
+            }
+            load.redirect(pages(server));
+            awaitRequests(10);
+
+            assertThat(load.finish().failed()).isEqualTo(received.get());
+            assertThat(load.failures()).isNotEmpty();
+            assertThat(load.unexpectedFailures().isEmpty()).isEqualTo(isExpected);
+        } finally {
+            server.stop(0);
+        }
+    }
+
     private void awaitRequests(int count) throws Exception {
         Polling.await(count + " requests", () -> received.get() >= count, received::toString);
     }
@@ -148,7 +171,7 @@ class RequestLoadTest {
                 "/",
                 exchange -> {
                     work.accept(received.incrementAndGet());
-                    exchange.sendResponseHeaders(200, -1);
+                    exchange.sendResponseHeaders(status, -1);
                     exchange.close();
                 });
         server.start();
