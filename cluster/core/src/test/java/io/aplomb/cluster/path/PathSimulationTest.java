@@ -127,8 +127,9 @@ final class PathSimulationTest {
                 FIVE,
                 (cluster, _) -> {
                     cluster.promotes = false;
-                    cluster.impaired.add("a");
+                    cluster.leader = "b";
                     cluster.between("a", "b", Fault.CUT);
+                    cluster.online.remove("a");
                     assertStaysOnline(cluster, "b", 10_000);
                     assertThat(cluster.excluded()).containsExactly("a");
                 });
