@@ -1,9 +1,11 @@
 package io.aplomb.databases.mysql.galera;
 
+import io.aplomb.api.platform.ServerProblem.Effect;
 import io.aplomb.databases.model.GtidDomain;
 import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Position;
+import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.RequiredVariable;
 import io.aplomb.databases.mysql.GaleraInspector;
 import io.aplomb.databases.mysql.GaleraState;
@@ -227,14 +229,26 @@ final class GaleraProcess {
     /** Starts the server as a joiner. With a position, the transfer is incremental if it can be. */
     void join(Optional<Position> position) throws IOException, InterruptedException {
         account.createDirectory(installation.data());
-        // The final comma allows the writer as the donor if no other server can be.
-        String donors =
-                environment.set().replicas().stream()
-                        .map(Member::node)
-                        .filter(node -> !node.equals(environment.node()))
-                        .map(node -> node + ",")
+        start(
+                position,
+                List.of("--wsrep-sst-donor=" + donors(environment.set(), environment.node())));
+    }
+
+    /**
+     * Returns the servers from which a node may get its data, in the order of preference. A final
+     * comma allows any other, such as the writer, so it is omitted while a replica has wrong data.
+     */
+    static String donors(ReplicaSet set, String joiner) {
+        List<Member> others =
+                set.replicas().stream().filter(each -> !each.node().equals(joiner)).toList();
+        String sound =
+                others.stream()
+                        .filter(each -> !each.has(Effect.RISKS_WRITES))
+                        .map(each -> each.node() + ",")
                         .collect(Collectors.joining());
-        start(position, List.of("--wsrep-sst-donor=" + donors));
+        return others.stream().anyMatch(each -> each.has(Effect.RISKS_WRITES))
+                ? sound + set.primary()
+                : sound;
     }
 
     private void start(Optional<Position> position, List<String> options)
