@@ -7,7 +7,7 @@ public final class GaleraConsent {
 
     /** What the administrator accepts. */
     public static final String CONSEQUENCE =
-            "Galera can lose acknowledged writes when a crash and a network failure coincide, which the engine mariadb does not";
+            "Galera can lose acknowledged writes when a crash and a network failure coincide, and its failover can change the values of a new column whose default is uuid() or rand(); the engine mariadb does neither";
 
     private GaleraConsent() {}
 }
