@@ -14,6 +14,22 @@ public final class SampleExpression {
     private static final Set<String> PARSERS =
             Set.of("fix_is_valid", "fix_tag_value", "mqtt_is_valid", "mqtt_field_value");
 
+    /** The fetches with which rules usually read names and paths. */
+    private static final Set<String> READERS =
+            Set.of(
+                    "base",
+                    "hdr",
+                    "path",
+                    "query",
+                    "req.fhdr",
+                    "req.hdr",
+                    "ssl_fc_sni",
+                    "url",
+                    "var");
+
+    private static final Set<String> TEXT_FILTERS =
+            Set.of("field", "host_only", "lower", "upper", "word");
+
     private final String source;
     private final Signature fetchSignature;
     private final CompiledFetch fetch;
@@ -79,6 +95,15 @@ public final class SampleExpression {
     /** Returns the names that the configuration must declare for this expression. */
     public List<Reference> references() {
         return references;
+    }
+
+    /**
+     * Returns true if an evaluation is known to have no effect, and to give the same sample until a
+     * rule acts.
+     */
+    public boolean onlyReads() {
+        return READERS.contains(fetchSignature.name())
+                && steps.stream().allMatch(step -> TEXT_FILTERS.contains(step.signature().name()));
     }
 
     /** Returns whether any converter follows the fetch. */

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.model;
 
+import io.aplomb.balancer.expr.acl.GuardedList;
 import io.aplomb.base.SourcePosition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +59,13 @@ public record Proxy(
             int rateLimitSessions,
             int backlog,
             @Nullable String defaultBackend,
-            List<UseBackend> useBackends,
+            GuardedList<UseBackend> useBackends,
             Captures captures,
             @Nullable Monitor monitor,
             @Nullable UniqueId uniqueId,
             boolean socketStats) {
         public FrontendPart {
             binds = List.copyOf(binds);
-            useBackends = List.copyOf(useBackends);
         }
     }
 }

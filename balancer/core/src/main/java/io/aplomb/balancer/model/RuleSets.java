@@ -1,5 +1,6 @@
 package io.aplomb.balancer.model;
 
+import io.aplomb.balancer.expr.acl.GuardedList;
 import java.util.List;
 
 /**
@@ -16,10 +17,10 @@ public record RuleSets(
         List<Rule<TcpAction>> tcpResponseContent,
         long inspectDelayMs,
         long responseInspectDelayMs,
-        List<Rule<HttpAction>> httpRequest,
-        List<Rule<HttpAction>> httpResponse,
-        List<Rule<HttpAction>> httpAfterResponse,
-        List<Rule<HttpAction.Redirect>> redirects,
+        GuardedList<Rule<HttpAction>> httpRequest,
+        GuardedList<Rule<HttpAction>> httpResponse,
+        GuardedList<Rule<HttpAction>> httpAfterResponse,
+        GuardedList<Rule<HttpAction.Redirect>> redirects,
         List<TraceFilter> traces) {
 
     public RuleSets {
@@ -27,10 +28,6 @@ public record RuleSets(
         tcpRequestSession = List.copyOf(tcpRequestSession);
         tcpRequestContent = List.copyOf(tcpRequestContent);
         tcpResponseContent = List.copyOf(tcpResponseContent);
-        httpRequest = List.copyOf(httpRequest);
-        httpResponse = List.copyOf(httpResponse);
-        httpAfterResponse = List.copyOf(httpAfterResponse);
-        redirects = List.copyOf(redirects);
         traces = List.copyOf(traces);
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.model;
 
 import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.acl.GuardedList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ public record StatsPage(
         @Nullable String showDescription,
         List<String> scopes,
         List<AdminRule> adminWhen,
-        List<Rule<HttpAction>> access) {
+        GuardedList<Rule<HttpAction>> access) {
 
     /** A disabled statistics page. */
     public static final StatsPage NONE =
@@ -44,13 +45,12 @@ public record StatsPage(
                     null,
                     List.of(),
                     List.of(),
-                    List.of());
+                    GuardedList.of(List.of(), Rule::condition));
 
     public StatsPage {
         users = List.copyOf(users);
         scopes = List.copyOf(scopes);
         adminWhen = List.copyOf(adminWhen);
-        access = List.copyOf(access);
     }
 
     /** {@code stats auth USER:PASSWORD}. */

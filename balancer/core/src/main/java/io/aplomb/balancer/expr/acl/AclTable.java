@@ -1,7 +1,6 @@
 package io.aplomb.balancer.expr.acl;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AclTable {
 
-    private final Map<String, List<Criterion>> declared = new LinkedHashMap<>();
+    private final Map<String, Acl> declared = new LinkedHashMap<>();
 
     /** The ACLs that each one evaluates through the fetch {@code acl()}. */
     private final Map<String, Set<String>> dependencies = new HashMap<>();
 
     /** Declares an ACL, or adds an alternative criterion to an existing one. */
     public void declare(String name, Criterion criterion) {
-        declared.computeIfAbsent(name, _ -> new ArrayList<>()).add(criterion);
+        declared.computeIfAbsent(name, _ -> new Acl(name, List.of())).add(criterion);
     }
 
     /**
      * Declares an ACL whose criterion was invalid, so that its uses do not cause further errors.
      */
     public void declareBroken(String name) {
-        declared.computeIfAbsent(name, _ -> new ArrayList<>());
+        declared.computeIfAbsent(name, _ -> new Acl(name, List.of()));
     }
 
     /**
@@ -41,8 +40,7 @@ public final class AclTable {
      * declarations of the name extend the returned ACL.
      */
     public @Nullable Acl find(String name) {
-        List<Criterion> criteria = declared.computeIfAbsent(name, AclTable::predefined);
-        return criteria == null ? null : new Acl(name, criteria);
+        return declared.computeIfAbsent(name, AclTable::predefined);
     }
 
     /**
@@ -63,9 +61,9 @@ public final class AclTable {
         return true;
     }
 
-    private static @Nullable List<Criterion> predefined(String name) {
+    private static @Nullable Acl predefined(String name) {
         Acl acl = PredefinedAcls.find(name);
-        return acl == null ? null : new ArrayList<>(acl.criteria());
+        return acl == null ? null : new Acl(name, acl.criteria());
     }
 
     /** Returns the names of all declared and predefined ACLs. */

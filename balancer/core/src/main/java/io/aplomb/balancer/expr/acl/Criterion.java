@@ -48,6 +48,11 @@ public record Criterion(
         return null;
     }
 
+    /** Returns whether a test has no effect. A regular expression can fail the request. */
+    boolean onlyReads() {
+        return method != MatchMethod.REG && expression.onlyReads();
+    }
+
     private boolean matches(Value value) {
         return matchingPattern(value) != null;
     }

@@ -3,6 +3,8 @@ package io.aplomb.balancer.expr.pattern;
 import io.aplomb.balancer.expr.value.RegexMatch;
 import io.aplomb.balancer.expr.value.SampleType;
 import io.aplomb.balancer.expr.value.Value;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ public final class PatternView {
     private final MatchMethod method;
     private final boolean ignoreCase;
     private final @Nullable SampleType output;
+    private final List<Runnable> observers = new CopyOnWriteArrayList<>();
     private volatile PatternIndex<PatternEntry> index;
 
     /** Replaced after each change to invalidate cached results. */
@@ -93,10 +96,16 @@ public final class PatternView {
         return method == otherMethod && ignoreCase == otherIgnoreCase && output == otherOutput;
     }
 
+    /** Registers an action that runs whenever the view may have gained a pattern. */
+    void onNewPatterns(Runnable observer) {
+        observers.add(observer);
+    }
+
     void add(PatternEntry entry) throws BadPatternException {
         checkValue(entry, entry.text());
         index.add(resolved(entry.pattern()), entry);
         revision = new Object();
+        observers.forEach(Runnable::run);
     }
 
     void checkValue(PatternEntry entry, @Nullable String text) throws BadPatternException {
@@ -126,6 +135,7 @@ public final class PatternView {
         }
         index = fresh;
         revision = new Object();
+        observers.forEach(Runnable::run);
     }
 
     private String resolved(String pattern) {

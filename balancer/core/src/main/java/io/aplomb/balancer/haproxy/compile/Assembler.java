@@ -1,5 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.acl.GuardedList;
 import io.aplomb.balancer.expr.log.LogFormat;
 import io.aplomb.balancer.model.BackendPart;
 import io.aplomb.balancer.model.BackendPart.HttpReuse;
@@ -27,6 +28,7 @@ import io.aplomb.balancer.model.StatsSocket;
 import io.aplomb.balancer.model.StickRule;
 import io.aplomb.balancer.model.StickTableSpec;
 import io.aplomb.balancer.model.UniqueId;
+import io.aplomb.balancer.model.UseBackend;
 import io.aplomb.base.config.ConfigToken;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -260,7 +262,7 @@ final class Assembler {
                 frontend.rateLimitSessions,
                 frontend.backlog,
                 frontend.defaultBackend == null ? null : frontend.defaultBackend.text(),
-                frontend.useBackends,
+                GuardedList.of(frontend.useBackends, UseBackend::condition),
                 new Captures(
                         frontend.requestCaptures,
                         frontend.responseCaptures,

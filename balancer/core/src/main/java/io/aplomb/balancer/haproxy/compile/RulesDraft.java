@@ -1,5 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.acl.GuardedList;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.RuleSets;
@@ -84,10 +85,10 @@ final class RulesDraft {
                 tcpResponseContent,
                 inspectDelayMs,
                 responseInspectDelayMs,
-                httpRequest,
-                httpResponse,
-                httpAfterResponse,
-                redirects,
+                GuardedList.of(httpRequest, Rule::condition),
+                GuardedList.of(httpResponse, Rule::condition),
+                GuardedList.of(httpAfterResponse, Rule::condition),
+                GuardedList.of(redirects, Rule::condition),
                 traces);
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.balancer.haproxy.compile;
 
+import io.aplomb.balancer.expr.acl.GuardedList;
 import io.aplomb.balancer.model.HttpAction;
 import io.aplomb.balancer.model.Rule;
 import io.aplomb.balancer.model.StatsPage;
@@ -72,6 +73,6 @@ final class StatsDraft {
                 showDescription,
                 scopes,
                 adminWhen,
-                access);
+                GuardedList.of(access, Rule::condition));
     }
 }

@@ -1,6 +1,7 @@
 package io.aplomb.balancer.routing.rules;
 
 import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.acl.GuardedList;
 import io.aplomb.balancer.expr.facts.Payload;
 import io.aplomb.balancer.expr.facts.VariableScope;
 import io.aplomb.balancer.expr.value.Regexes;
@@ -39,7 +40,8 @@ public final class HttpRules {
      * Runs request rules. After {@link Verdict.WaitForBody}, the next call resumes at the waiting
      * rule.
      */
-    public static Verdict runRequest(List<Rule<HttpAction>> rules, Proxy proxy, Stream stream) {
+    public static Verdict runRequest(
+            GuardedList<Rule<HttpAction>> rules, Proxy proxy, Stream stream) {
         HttpHead head = stream.requestHead();
         return head == null || rules.isEmpty()
                 ? Verdict.Plain.CONTINUE
@@ -47,7 +49,8 @@ public final class HttpRules {
     }
 
     /** Runs response or after-response rules. */
-    public static Verdict runResponse(List<Rule<HttpAction>> rules, Proxy proxy, Stream stream) {
+    public static Verdict runResponse(
+            GuardedList<Rule<HttpAction>> rules, Proxy proxy, Stream stream) {
         HttpHead head = stream.responseHead();
         return head == null || rules.isEmpty()
                 ? Verdict.Plain.CONTINUE
@@ -122,7 +125,7 @@ public final class HttpRules {
      * limit, or if a field or target that is made from it is invalid or too long.
      */
     private static Verdict run(
-            List<Rule<HttpAction>> rules,
+            GuardedList<Rule<HttpAction>> rules,
             Proxy proxy,
             Stream stream,
             HttpHead head,
@@ -138,7 +141,7 @@ public final class HttpRules {
     }
 
     private static Verdict runEach(
-            List<Rule<HttpAction>> rules,
+            GuardedList<Rule<HttpAction>> rules,
             Proxy proxy,
             Stream stream,
             HttpHead head,
@@ -155,6 +158,7 @@ public final class HttpRules {
             Condition condition = rule.condition();
             if (!resumed && condition != null && !condition.holds(stream)) {
                 state.earlyHints().end();
+                i = rules.next(i, stream) - 1;
                 continue;
             }
             state.doneWaiting();

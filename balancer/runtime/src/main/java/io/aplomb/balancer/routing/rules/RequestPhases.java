@@ -1,6 +1,7 @@
 package io.aplomb.balancer.routing.rules;
 
 import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.acl.GuardedList;
 import io.aplomb.balancer.expr.facts.TableDataType;
 import io.aplomb.balancer.model.Captures;
 import io.aplomb.balancer.model.HttpAction;
@@ -76,7 +77,9 @@ public final class RequestPhases {
      */
     public static @Nullable BackendRuntime chooseBackend(Stream stream) {
         Proxy.FrontendPart part = stream.frontendRuntime().part();
-        for (UseBackend rule : part.useBackends()) {
+        GuardedList<UseBackend> rules = part.useBackends();
+        for (int i = 0; i < rules.size(); i = rules.next(i, stream)) {
+            UseBackend rule = rules.get(i);
             Condition condition = rule.condition();
             if (condition == null || condition.holds(stream)) {
                 String name = new FormatRenderer(stream).render(rule.backendName());
@@ -297,8 +300,9 @@ public final class RequestPhases {
         return new Verdict.Statistics(proxy);
     }
 
-    private static Verdict redirect(List<Rule<HttpAction.Redirect>> rules, Stream stream) {
-        for (Rule<HttpAction.Redirect> rule : rules) {
+    private static Verdict redirect(GuardedList<Rule<HttpAction.Redirect>> rules, Stream stream) {
+        for (int i = 0; i < rules.size(); i = rules.next(i, stream)) {
+            Rule<HttpAction.Redirect> rule = rules.get(i);
             Condition condition = rule.condition();
             if (condition == null || condition.holds(stream)) {
                 String location = Redirects.location(rule.action(), stream);

@@ -46,6 +46,6 @@ final class StatsAccountsTest {
                 null,
                 List.of(),
                 List.of(),
-                List.of());
+                StatsPage.NONE.access());
     }
 }
