@@ -23,6 +23,7 @@ final class ContainerText {
     /** The variable that is set for a container which is compatible with Docker. */
     static final String DOCKER = "APLOMB_DOCKER";
 
+    private static final String NAME = "[A-Za-z_]\\w*";
     private static final String RUN = "exec ./container run";
     private static final String SCRIPT = ShellScripts.text("container");
 
@@ -49,16 +50,25 @@ final class ContainerText {
     }
 
     /**
-     * Returns the command that gives the words of a line to the image's entry point. Leading
-     * assignments set variables, and the word {@code exec} puts the next in place of the entry
-     * point.
+     * Returns the command that gives the words of a line to the image's entry point. A leading
+     * {@code env -u NAME} removes variables, assignments then set some, and the word {@code exec}
+     * puts the next in place of the entry point.
      */
     static String withArguments(String line) {
         List<String> words = ShellTokenizer.of(line);
-        List<String> assignments =
-                words.stream().takeWhile(word -> word.matches("(?s)[A-Za-z_]\\w*=.*")).toList();
-        List<String> rest = words.subList(assignments.size(), words.size());
         List<String> arguments = new ArrayList<>();
+        if (words.size() > 2 && words.subList(0, 2).equals(List.of("env", "-u"))) {
+            words = words.subList(1, words.size());
+            while (words.size() > 1
+                    && words.getFirst().equals("-u")
+                    && words.get(1).matches(NAME)) {
+                arguments.addAll(List.of("--unset", words.get(1)));
+                words = words.subList(2, words.size());
+            }
+        }
+        List<String> assignments =
+                words.stream().takeWhile(word -> word.matches("(?s)" + NAME + "=.*")).toList();
+        List<String> rest = words.subList(assignments.size(), words.size());
         assignments.forEach(each -> arguments.addAll(List.of("--env", each)));
         if (rest.size() > 1 && rest.getFirst().equals("exec")) {
             arguments.addAll(rest.subList(1, rest.size()));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.platform.init.compose.ComposeFile;
 import io.aplomb.platform.model.Application;
+import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Program;
 import io.aplomb.testkit.ProjectDirectory;
 import java.io.IOException;
@@ -107,6 +108,7 @@ class ComposeFileTest {
                                 command: 'ROLE=worker work --queue ''a b'''  # compose.yaml:8
                                 single: true  # compose.yaml:6
                             release: exec /bin/migrate  # compose.yaml:17
+                            single: true  # compose.yaml:10
                             environment:
                               DB: 'postgres://${DATABASE_USER}:${DATABASE_PASSWORD}@${DATABASE_HOST}:${DATABASE_PORT}/${DATABASE_NAME}'  # shop.env:1
                               QUEUE: 'redis://default:${REDIS_PASSWORD}@${REDIS_HOST}:${REDIS_PORT}/1'  # shop.env:2
@@ -218,9 +220,36 @@ class ComposeFileTest {
     }
 
     @Test
-    void volumeWithoutADatabaseServer_runsOnce() {
+    void server_runsOnce_unlessTheFileAsksForMore() {
         assertThat(application(convert(shop("volumes: [data:/data]"), Map.of())).single()).isTrue();
-        assertThat(application(convert(shop("restart: always"), Map.of())).single()).isFalse();
+        assertThat(application(convert(shop("restart: always"), Map.of())).single()).isTrue();
+        assertThat(application(convert(shop("deploy: {replicas: 2}"), Map.of())).single())
+                .isFalse();
+        assertThat(
+                        application(
+                                        convert(
+                                                shop("scale: 2, environment: {DB: 'sqlite:a'}"),
+                                                Map.of()))
+                                .single())
+                .isTrue();
+    }
+
+    @Test
+    void worker_getsOnlyItsOwnVariables() {
+        Inferred inferred =
+                convert(
+                        shop("environment: {MIGRATE: 1, TZ: UTC, ROLE: web}")
+                                + """
+                                  mail: {image: shop, command: send, environment: {TZ: UTC, ROLE: mail}}
+                                  pay: {image: shop, command: pay, environment: {API_KEY: hunter2}}
+                                """,
+                        Map.of());
+
+        assertThat(application(inferred).deployment().workers())
+                .map(Deployment.Worker::command)
+                .containsExactly(
+                        "env -u MIGRATE -u API_KEY ROLE=mail send",
+                        "env -u MIGRATE -u TZ -u ROLE pay");
     }
 
     @Test
@@ -276,6 +305,8 @@ class ComposeFileTest {
                     init: true                          | b: {image: other}            | 3 | another image
                     init: true                          | b: {build: .}                | 3 | builds none
                     init: true                          | b: {image: postgres}         | 3 | no variable of shop names b
+                    environment: {HOST: b}              | b: {image: postgres}         | 3 | would create its own
+                    environment: {A: b}                 | b: {image: shop}             | 3 | a second server
                     command: serve -h b                 | b: {image: postgres}         | 2 | names the service
                     volumes: [a:/a]                     | b: {image: shop, command: w} | 2 | on another machine
                     """)

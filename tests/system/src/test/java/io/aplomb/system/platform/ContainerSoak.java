@@ -171,7 +171,8 @@ class ContainerSoak {
                             """
                             image: web.tar, user: nobody, docker-compatible: true, shared: [/data, /www], scratch: /, \
                             command: "sh -c 'httpd -p 22 -h /www && httpd -p 23456 -h /www && exec httpd -f -p 80 -u 33 -h /www'", \
-                            release: "A=b exec sh -c 'busybox chown 44 /data/first; echo $A $PORT; busybox wget -qO- 127.0.0.1'"\
+                            environment: {B: c, BB: d}, \
+                            release: "env -u B A=b exec sh -c 'busybox chown 44 /data/first; echo $A ${B-unset} $BB $PORT; busybox wget -qO- 127.0.0.1'"\
                             """);
             assertThat(build("build")).doesNotContain("exited");
             assertThat(
@@ -196,7 +197,7 @@ class ContainerSoak {
                                             .getFirst()
                                             .task()
                                             .parameters()))
-                    .isEqualTo("b 1\npage\n");
+                    .isEqualTo("b unset d 1\npage\n");
             assertThat(
                             Files.getAttribute(
                                     directory.resolve("shared/web/www/index.html"), "unix:uid"))

@@ -23,12 +23,6 @@ public final class ComposeFile {
 
     private static final int MAX_VOLUMES = 1000;
 
-    /**
-     * The images that keep locks or queues in their memory or their files, whatever their database
-     * is.
-     */
-    private static final String RUNS_ONCE = "gitea|forgejo|n8n|mattermost.*|synapse|nodebb";
-
     /** The first start of many images copies their files to a volume, and creates the tables. */
     private static final String START_TIMEOUT_S = "600";
 
@@ -201,7 +195,7 @@ public final class ComposeFile {
         new ServiceKeys(server, inferred).stopTimeout(application);
         new ServiceKeys(server, inferred).limits();
         directories();
-        environments.addServer(server);
+        environments.add(roles.own());
         roles.companions().forEach(this::companion);
         roles.own().forEach(each -> new ServiceKeys(each, inferred).check());
         roles.account(inferred);
@@ -228,11 +222,11 @@ public final class ComposeFile {
     }
 
     private void companion(Service service) {
-        List<String> words = new ArrayList<>(environments.addCompanion(service));
+        List<String> words = new ArrayList<>(environments.assignments(service));
         new Commands(references).line(service).ifPresent(words::add);
-        String line = String.join(" ", words);
+        String line = environments.removals(service) + String.join(" ", words);
         new ServiceKeys(service, inferred).leaveOutLimits();
-        if (line.isEmpty() || !service.element().items("ports").isEmpty()) {
+        if (words.isEmpty() || !service.element().items("ports").isEmpty()) {
             service.element()
                     .refuse(
                             "%s is a second server of the same image, and an application has one"
@@ -286,7 +280,11 @@ public final class ComposeFile {
         }
     }
 
-    /** With volumes and no database server, the state of an application can only be in files. */
+    /**
+     * Compose runs one container unless the file asks for more, and many applications rely on that:
+     * they keep locks, queues or a scheduler in memory. With volumes and no database server, the
+     * state of an application can only be in files.
+     */
     private void single() {
         Service server = roles.server();
         Optional<SourcePosition> sqlite = environments.sqlite().map(Setting::position);
@@ -296,7 +294,7 @@ public final class ComposeFile {
             inferred.sqlite(sqlite.orElse(server.position()));
             inferred.sqliteConflict()
                     .ifPresent(reason -> server.element().refuse(reason, "add such a service"));
-        } else if (sqlite.isPresent() || server.program().matches(RUNS_ONCE)) {
+        } else if (sqlite.isPresent() || !server.isScaled()) {
             application.put("single", "true", sqlite.orElse(server.position()));
         }
     }

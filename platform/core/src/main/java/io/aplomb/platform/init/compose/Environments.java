@@ -4,6 +4,7 @@ import io.aplomb.base.ShellQuoting;
 import io.aplomb.platform.init.Inferred;
 import io.aplomb.platform.init.Site;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,10 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The conversion of the variables of an application's services into its one {@code environment}.
- * The server's are added first. Not thread-safe.
+ * It has the server's values, and the line of each other service says how its own differ. Not
+ * thread-safe.
  */
 final class Environments {
     private static final String FILE_SUFFIX = "_FILE";
@@ -30,27 +33,49 @@ final class Environments {
     private final List<StoreReferences> stores;
     private final Set<StoreReferences> named = new HashSet<>();
     private final Map<String, Setting> common = new LinkedHashMap<>();
+    private final Map<String, Map<String, Setting>> byService = new HashMap<>();
 
     Environments(Inferred inferred, List<StoreReferences> stores) {
         this.inferred = inferred;
         this.stores = stores;
     }
 
-    void addServer(Service server) {
-        common.putAll(converted(server));
+    /** Adds the variables of the server, which is the first service, and of its companions. */
+    void add(List<Service> services) {
+        services.forEach(each -> byService.put(each.name(), converted(each)));
+        common.putAll(variables(services.getFirst()));
+        // A line cannot refer to a secret or to a variable of the platform.
+        for (Service service : services) {
+            variables(service)
+                    .forEach((name, value) -> {
+                        if (Marks.isIn(value.text())) {
+                            common.putIfAbsent(name, value);
+                        }
+                    });
+        }
     }
 
-    /** Adds the variables of a companion, and returns the assignments that only it must get. */
-    List<String> addCompanion(Service service) {
+    /** Returns the start of a companion's line, which removes the variables of other services. */
+    String removals(Service service) {
+        String options =
+                common.keySet().stream()
+                        .filter(name -> !variables(service).containsKey(name))
+                        .map("-u %s "::formatted)
+                        .collect(Collectors.joining());
+        return options.isEmpty() ? "" : "env " + options;
+    }
+
+    /** Returns the assignments that only a companion must get. */
+    List<String> assignments(Service service) {
         List<String> assignments = new ArrayList<>();
-        converted(service)
+        variables(service)
                 .forEach((name, value) -> {
                     Setting usual = common.get(name);
                     if (usual != null && usual.text().equals(value.text())) {
                         return;
                     } else if (!Marks.isIn(value.text())) {
                         assignments.add(ShellQuoting.quoted(name + "=" + value.text()));
-                    } else if (common.putIfAbsent(name, value) != null) {
+                    } else {
                         inferred.note(
                                 value.position(),
                                 "left out: this value of %s; all containers get that of the server"
@@ -80,6 +105,10 @@ final class Environments {
                                 name,
                                 Marks.resolved(value.text(), value.position(), inferred),
                                 value.position()));
+    }
+
+    private Map<String, Setting> variables(Service service) {
+        return byService.getOrDefault(service.name(), Map.of());
     }
 
     private Map<String, Setting> converted(Service service) {

@@ -42,6 +42,10 @@ final class StoreReferences {
     private static final Pattern KEYWORD =
             Pattern.compile(
                     "(?i)(?<!\\w)(host|server|port|user(?: id|name)?|uid|password|pwd|dbname|database)=('[^']*'|[^\\s;&\"']*)");
+
+    /** The database of PostgreSQL to which a program connects in order to create others. */
+    private static final String MAINTENANCE_DATABASE = "postgres";
+
     private static final String END_OF_HOST = "(?![\\w.-])";
 
     private final Store store;
@@ -210,7 +214,16 @@ final class StoreReferences {
                 store.isValkey()
                         ? List.of(Part.PASSWORD)
                         : List.of(Part.USER, Part.PASSWORD, Part.NAME)) {
-            if (variables.values().stream().noneMatch(each -> each.text().contains(mark(part)))) {
+            if (variables.values().stream().anyMatch(each -> each.text().contains(mark(part)))) {
+                continue;
+            }
+            if (part == Part.NAME && store.database().equals(MAINTENANCE_DATABASE)) {
+                store.service()
+                        .element()
+                        .refuse(
+                                "no variable names a database of this server, so the application would create its own, which the platform's account may not do",
+                                "add the variable with which the image finds an existing database");
+            } else {
                 String name = prefix(hostVariable) + part;
                 variables.putIfAbsent(name, at.with(mark(part)));
                 inferred.note(
