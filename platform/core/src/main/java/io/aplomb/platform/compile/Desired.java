@@ -417,7 +417,7 @@ public record Desired(
 
     /** Returns whether the nodes need the sign {@link Requirement#DAEMON}. */
     public boolean needsCurrentDaemon() {
-        return requirements.stream().anyMatch(Requirement::isOfAnApplication)
+        return requirements.stream().anyMatch(Requirement::needsCurrentDaemon)
                 || !builds.isEmpty()
                 || Stream.of(address, instances, background, releases, alerts)
                         .map(Object::toString)

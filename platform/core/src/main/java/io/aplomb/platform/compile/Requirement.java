@@ -19,7 +19,7 @@ import java.util.Set;
  * Something that a machine must have before the platform can run on it.
  *
  * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT[:NUMBER]}, {@code
- *     package:NAME}, or an absolute path in which {@code *} stands for a part of one directory's
+ *     package:NAME}, that of a {@link Language}, or an absolute path in which {@code *} stands for a part of one directory's
  *     name
  * @param what its description, with Debian's name for a package
  * @param debianPackage the package that provides it, if that is known
@@ -68,6 +68,16 @@ public record Requirement(
         return anyOf.getFirst().startsWith(PACKAGE);
     }
 
+    /** Returns the language, if it is a version of one. */
+    public Optional<Language> language() {
+        return Language.of(anyOf.getFirst());
+    }
+
+    /** Returns whether a daemon without the sign {@link #DAEMON} denies it. */
+    public boolean needsCurrentDaemon() {
+        return isOfAnApplication() || language().isPresent();
+    }
+
     /** Returns whether it is a program that a command runs. */
     public boolean isProgram() {
         return what.equals(PROGRAM + anyOf.getFirst());
@@ -84,6 +94,7 @@ public record Requirement(
             }
             CommandPrograms.of(each).forEach(name -> all.command(each.on(), name));
             each.deployment().packages().forEach(it -> all.install(each.on(), it, PACKAGE + it));
+            each.deployment().requires().forEach(it -> all.language(each.on(), it));
             if (each.program() instanceof Program.Php) {
                 platform.database().ifPresent(it -> all.phpDriver(each.on(), it.engine()));
                 if (new PhpSessions(platform, each).valkey().isPresent()) {
@@ -140,6 +151,11 @@ public record Requirement(
                     PROGRAM + name,
                     Optional.of(name).filter(INTERPRETERS::contains),
                     List.of(name));
+        }
+
+        void language(List<String> on, String condition) {
+            String sign = condition.replace(" ", "");
+            add(on, Language.of(sign).orElseThrow().description(sign), sign);
         }
 
         void program(List<String> on, Program program) {

@@ -280,6 +280,13 @@ final class ApplicationGrammar {
                                             "[a-z0-9][a-z0-9+.-]{0,98}[a-z0-9+]",
                                             "the name of a Debian package, such as php-gd")),
                             "Further Debian packages that its machines need."),
+                    optional(
+                            "requires",
+                            new Many(
+                                    new Text(
+                                            "(node|python3|ruby|php|java) ?>= ?[0-9]{1,3}(\\.[0-9]{1,3})?",
+                                            "node, python3, ruby, php or java with its least version, such as node >= 20.9")),
+                            "The least versions of the languages that its machines need."),
                     optional("service", WORD, "Runs a systemd unit or an init script."),
                     optional(
                             "agent",

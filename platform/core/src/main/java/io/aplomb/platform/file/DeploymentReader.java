@@ -52,6 +52,7 @@ record DeploymentReader(YamlReader yaml, Value application) {
                                         application.pairs("static"), staticPort)),
                 application.texts("extensions"),
                 application.texts("packages"),
+                application.texts("requires"),
                 application
                         .get("limits")
                         .map(it -> new Deployment.Limits(it.text("memory"), it.text("cpu")))

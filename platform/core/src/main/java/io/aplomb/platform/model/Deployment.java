@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param mask the shell command that removes personal data from a copy for a staging platform
  * @param extensions the PostgreSQL extensions of its database
  * @param packages the further Debian packages of its machines
+ * @param requires the least versions of languages, such as {@code node >= 22}
  * @param writable the places in which it may write
  */
 public record Deployment(
@@ -29,6 +30,7 @@ public record Deployment(
         Optional<StaticFiles> staticFiles,
         List<String> extensions,
         List<String> packages,
+        List<String> requires,
         Limits limits,
         WritablePaths writable) {
     /** Returns a copy without limits. */
@@ -44,6 +46,7 @@ public record Deployment(
                 staticFiles,
                 extensions,
                 packages,
+                requires,
                 Limits.NONE,
                 writable);
     }
@@ -76,6 +79,7 @@ public record Deployment(
                 served,
                 extensions,
                 earlier.packages,
+                earlier.requires,
                 earlier.limits,
                 writable.returnedTo(earlier.writable));
     }

@@ -194,8 +194,8 @@ record MachineSteps(Draft draft) {
         Optional<String> restored = new RebuildSteps(draft).certificatePath();
         Map<String, Set<String>> lacking = new LinkedHashMap<>();
         for (Requirement each : draft.desired.requirements()) {
-            if (each.isOfAnApplication() && isOutdated(each.machine())) {
-                continue; // Its daemon denies every package, and checkDaemons has refused it.
+            if (each.needsCurrentDaemon() && isOutdated(each.machine())) {
+                continue; // Its daemon denies it, and checkDaemons has refused it.
             }
             if (each.anyOf().stream()
                     .noneMatch(sign ->

@@ -86,10 +86,10 @@ class ProjectTest {
                     Node.js     | pnpm-lock.yaml   | ``                            | run: npx --yes pnpm install --frozen-lockfile  # package.json
                     Node.js     | yarn.lock        | ``                            | run: npx --yes yarn@1 install --frozen-lockfile
                     Node.js     | yarn.lock        | __metadata:                   | yarn install --immutable &&
-                    Node.js     | .nvmrc           | v24.1.0                       | .nvmrc:1: the project needs Node.js 24.1, and Debian 12 has 18.20, Debian 13 20.19; install it
+                    Node.js     | .nvmrc           | v24.1.0                       | 'node >= 24.1'  # .nvmrc:1
                     Node.js     | .env             | A=b\\nPORT=1\\nSTRIPE_KEY=k   | 'environment': A, STRIPE_KEY
                     Node.js     | Procfile         | web: A=b node x.js            | command: env A=b node x.js  # Procfile:1
-                    Django      | .python-version  | 3.12                          | use Debian 13, which has 3.13
+                    Django      | .python-version  | 3.12                          | python3 >= 3.12
                     Django      | uv.lock          | ``                            | uv sync --frozen
                     Django      | shop/settings.py | \\n'django.db.backends.mysql' | engine: mariadb  # shop/settings.py:2
                     Django      | shop/celery.py   | Celery()                      | command: python3 -m celery -A shop worker
@@ -100,7 +100,7 @@ class ProjectTest {
                     Rails       | Gemfile.lock     | `    trilogy (2)\\n    puma (7)` | QUEUE_DATABASE_URL: 'trilogy://
                     Laravel     | Procfile         | web: bin/heroku-php-nginx www/ | php: www  # Procfile:1
                     Laravel     | .env.example     | DB_CONNECTION=mysql           | DB_CONNECTION: mysql
-                    Spring Boot | pom.xml          | org.springframework.boot <java.version>25 | needs Java 25
+                    Spring Boot | pom.xml          | org.springframework.boot <java.version>25 | java >= 25
                     """)
     void fileOfTheProject_changesTheResult(
             String framework, String path, String text, String expected) {

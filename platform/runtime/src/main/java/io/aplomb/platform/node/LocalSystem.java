@@ -8,6 +8,7 @@ import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.linux.UserDatabase;
 import io.aplomb.platform.compile.Instance;
+import io.aplomb.platform.compile.Language;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
 import java.net.Socket;
@@ -61,6 +62,12 @@ final class LocalSystem {
         if (sign.startsWith(Requirement.PACKAGE)) {
             String script = "sign=$1; if %s; then echo yes; fi".formatted(Requirement.PACKAGE_TEST);
             return !SystemPrograms.run("/bin/sh", "-c", script, "sh", sign).isEmpty();
+        }
+        if (Language.of(sign).isPresent()) {
+            String script = "sign=$1 PATH=$2; if %s; then echo yes; fi".formatted(Language.TEST);
+            return !SystemPrograms.run(
+                            "/bin/sh", "-c", script, "sh", sign, SystemPrograms.SEARCH_PATH)
+                    .isEmpty();
         }
         if (!sign.startsWith("/")) {
             return ProcessRunner.find(sign, SystemPrograms.SEARCH_PATH).isPresent();

@@ -23,7 +23,12 @@ record Apt(Ssh ssh) {
 
         /** Returns whether a package would be installed, if only as a dependency. */
         boolean includes(String name) {
-            return first("Inst " + name + " ").isPresent();
+            return installed(name).isPresent();
+        }
+
+        /** Returns the version in which a package would be installed, and the rest of its line. */
+        Optional<String> installed(String name) {
+            return first("Inst " + name + " ").map(line -> line.substring(line.indexOf('(') + 1));
         }
 
         /** Returns the error that keeps apt from updating its lists. */

@@ -109,7 +109,17 @@ public record Examination(Desired desired, RemoteSite site, boolean rebuild) {
 
     private static boolean mayBeInstalled(
             RemoteMachine machine, Requirement requirement, Apt.Offer offer) {
-        String name = requirement.anyOf().getFirst().replaceFirst("^(/usr)?/s?bin/", "");
+        String sign = requirement.anyOf().getFirst();
+        Optional<Boolean> isOffered =
+                requirement
+                        .language()
+                        .flatMap(language ->
+                                offer.installed(language.debianPackage())
+                                        .map(version -> language.isSatisfied(sign, version)));
+        if (isOffered.isPresent()) {
+            return isOffered.get();
+        }
+        String name = sign.replaceFirst("^(/usr)?/s?bin/", "");
         return installsForAnApplication(machine)
                 || offer.includes(name)
                 || machine.missingPackages().stream()

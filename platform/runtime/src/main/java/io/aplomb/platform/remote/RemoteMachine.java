@@ -3,6 +3,7 @@ package io.aplomb.platform.remote;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.process.TestedVersions;
+import io.aplomb.platform.compile.Language;
 import io.aplomb.platform.compile.Requirement;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -54,6 +55,8 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
     private static final String SIGN_TEST =
             "case $sign in /*) ls -d $sign;; package:*) %s;; user:*) id -- \"${sign#*:}\";;"
                             .formatted(Requirement.PACKAGE_TEST)
+                    + " *'%s'*) (PATH=%s; %s);;"
+                            .formatted(Language.AT_LEAST, SystemPrograms.SEARCH_PATH, Language.TEST)
                     + " aplomb | apt-get) command -v $sign;; *) (PATH=%s; command -v \"$sign\");; esac"
                             .formatted(SystemPrograms.SEARCH_PATH);
 

@@ -16,6 +16,16 @@ class LocalSystemTest {
                 .containsExactly(Requirement.DAEMON);
     }
 
+    @Test
+    void present_versionsOfALanguage_areThoseUpToThatOfItsProgram() throws Exception {
+        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "no Python");
+
+        assertThat(
+                        LocalSystem.present(
+                                List.of("python3>=3", "python3>=3.9", "python3>=3.100", "sh>=0")))
+                .containsExactly("python3>=3", "python3>=3.9");
+    }
+
     /** Each Debian system has a package that provides {@code awk}, and none of that name. */
     @Test
     void present_packages_areThoseThatAreInstalledOrProvided() throws Exception {

@@ -88,6 +88,25 @@ class ExaminationTest {
     }
 
     @Test
+    void language_mustBeNewEnough_onTheMachineOrInThePackageThatItWouldGet() throws IOException {
+        describe(PLAIN + ", packages: npm, requires: node >= 20.9", "");
+        String npm = "candidate npm 9";
+        String refusal =
+                "n1 lacks Node.js 20.9 or later (install it from NodeSource's repository, use a newer system, deploy an image, or lower 'requires')";
+
+        assertThat(obstacles("has package:npm", "has node>=20.9")).isEmpty();
+        assertThat(obstacles("has package:npm")).containsExactly(refusal);
+        assertThat(obstacles(npm, "Inst nodejs (20.19.2+dfsg-1 Debian:13 [amd64])")).isEmpty();
+        assertThat(obstacles(npm, "Inst nodejs (18.20.4+dfsg-1 Debian:12 [amd64])"))
+                .containsExactly(refusal);
+
+        describe(PLAIN + ", packages: default-jdk-headless, requires: java >= 21", "");
+        String java = "candidate default-jdk-headless 2";
+        assertThat(obstacles(java, "Inst default-jdk-headless (2:1.21-76 Debian:13)")).isEmpty();
+        assertThat(obstacles(java, "Inst default-jdk-headless (2:1.17-74 Debian:12)")).hasSize(1);
+    }
+
+    @Test
     void mysql_thatIsMissingOrOldOrMariadb_isRefusedWithTheRemedy() throws IOException {
         describeDatabase("mysql");
 
@@ -234,6 +253,21 @@ class ExaminationTest {
             assertThat(found)
                     .anyMatch(each -> each.startsWith("web needs port " + socket.getLocalPort()));
         }
+    }
+
+    @Test
+    void examine_onThisComputer_comparesTheVersionsOfALanguage() throws Exception {
+        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "no Python");
+        program("ssh", "while [ \"$1\" != -- ]; do shift; done; exec sh -c \"$3\"");
+        program("id", "[ $1 = -u ] && echo 0 || exec /usr/bin/id \"$@\"");
+        program("uname", "echo n1");
+        describe(PLAIN + ", requires: [python3 >= 3.9, python3>=3.100]", "");
+        Ssh ssh = new Ssh("n1", "n1", Map.of("PATH", directory + ":" + System.getenv("PATH")));
+
+        assertThat(RemoteMachine.examine(ssh, desired.requirements()).lacking())
+                .filteredOn(each -> each.language().isPresent())
+                .flatMap(each -> each.anyOf())
+                .containsExactly("python3>=3.100");
     }
 
     private void program(String name, String script) throws IOException {

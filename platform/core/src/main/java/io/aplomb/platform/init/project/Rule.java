@@ -31,7 +31,6 @@ record Rule(YamlReader yaml, Map<String, YamlReader.Entry> keys) {
                     "use",
                     "refuse",
                     "note",
-                    "runtime",
                     "database",
                     "valkey",
                     "sqlite",
@@ -95,10 +94,6 @@ record Rule(YamlReader yaml, Map<String, YamlReader.Entry> keys) {
         pairs("let").forEach((name, value) -> facts.define(name, fill.apply(value)));
         text("refuse").ifPresent(text -> errors.error(source, 0, fill.apply(text)));
         text("note").ifPresent(text -> inferred.note(source, fill.apply(text)));
-        pairs("runtime")
-                .forEach((name, version) ->
-                        Runtimes.problem(name, fill.apply(version))
-                                .ifPresent(text -> inferred.note(source, text)));
         text("database")
                 .ifPresent(engine -> {
                     inferred.database(engine, source);

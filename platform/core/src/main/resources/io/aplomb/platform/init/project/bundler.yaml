@@ -1,9 +1,9 @@
 # The dependencies of a Ruby project.
 rules:
   - if: {.ruby-version: '\A\s*(ruby-)?(?<ruby>\d\.\d{1,2})'}
-    runtime: {Ruby: "{{ruby}}"}
+    application: {requires: ["ruby >= {{ruby}}"]}
   - if: {Gemfile: '^ruby\s+["''][\s>=~]*(?<stated>\d\.\d{1,2})'}
-    runtime: {Ruby: "{{stated}}"}
+    application: {requires: ["ruby >= {{stated}}"]}
   - if: {Gemfile: '^ruby\s+(file:|["'']\d)'}
     note: Bundler accepts only exactly this version of Ruby; write a range such as ">= 3.1", or install that version on the machines
   - unless: {Gemfile.lock: ""}

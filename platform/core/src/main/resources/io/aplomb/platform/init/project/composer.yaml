@@ -1,7 +1,7 @@
 # The dependencies of a PHP project. Defines 'prepare' for the start of the build.
 rules:
   - if: {composer.json: '"php"\s*:\s*"[\s>=^~]*(?<php>\d\.\d{1,2})'}
-    runtime: {PHP: "{{php}}"}
+    application: {requires: ["php >= {{php}}"]}
   - unless: {composer.lock: ""}
     refuse: there is no composer.lock; run 'composer update'
   - let: {prepare: composer dump-autoload --no-dev --optimize}

@@ -12,7 +12,7 @@ rules:
   - database: postgresql
     let: {backend: django.db.backends.postgresql, extra: gunicorn psycopg2-binary, driver: python3-psycopg2}
   - if: {requirements.txt requirements/*.txt pyproject.toml: '(?i)\bdjango\s*[=>~]=\s*[6-9]'}
-    runtime: {Python: "3.12"}
+    application: {requires: ["python3 >= 3.12"]}
   - use: python
   - unless: {$environment: ""}
     application: {packages: [python3-django, gunicorn, "{{driver}}"], environment: {PATH: "/usr/bin:/bin"}}

@@ -5,7 +5,7 @@ rules:
   - if: {next.config.*: 'output\s*:\s*["'']export'}
     refuse: with output 'export', Next.js has no server; remove that setting
   - if: {package.json: '"next"\s*:\s*"[\^~]?(1[6-9]|[2-9]\d)\.'}
-    runtime: {Node.js: "20.9"}
+    application: {requires: ["node >= 20.9"]}
   - use: npm
   # Each machine builds, and would otherwise give its files another random name.
   - if: {next.config.*: generateBuildId}

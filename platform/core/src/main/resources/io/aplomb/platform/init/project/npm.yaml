@@ -1,9 +1,9 @@
 # The dependencies of a Node.js project. Defines 'manager', and 'prepare' for the start of the build.
 rules:
   - if: {.nvmrc .node-version: '\A\s*v?(?<node>\d{1,3}(\.\d{1,3})?)'}
-    runtime: {Node.js: "{{node}}"}
+    application: {requires: ["node >= {{node}}"]}
   - if: {package.json: '"node"\s*:\s*"[\s>=^~v]*(?<engines>\d{1,3}(\.\d{1,3})?)'}
-    runtime: {Node.js: "{{engines}}"}
+    application: {requires: ["node >= {{engines}}"]}
   - if: {package.json: '"packageManager"\s*:\s*"(pnpm|yarn)(?<pinned>@\d[\d.]*)'}
   - if: {pnpm-lock.yaml: ""}
     let: {manager: "npx --yes pnpm{{pinned}}", install: install --frozen-lockfile, lock: pnpm-lock.yaml}

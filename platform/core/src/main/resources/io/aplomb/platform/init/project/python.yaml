@@ -1,9 +1,9 @@
 # The dependencies of a Python project, and the libraries in 'extra'. Defines 'environment' if it has one.
 rules:
   - if: {.python-version runtime.txt: '\A\s*(python-)?(?<python>3\.\d{1,3})'}
-    runtime: {Python: "{{python}}"}
+    application: {requires: ["python3 >= {{python}}"]}
   - if: {pyproject.toml Pipfile: '^(requires-python|python|python_version)\s*=\s*"[\s>=^~]*(?<required>3\.\d{1,3})'}
-    runtime: {Python: "{{required}}"}
+    application: {requires: ["python3 >= {{required}}"]}
   - let: {tool: "python3 -m venv .tool && .tool/bin/pip install"}
   - if: {uv.lock: ""}
     let: {environment: uv}

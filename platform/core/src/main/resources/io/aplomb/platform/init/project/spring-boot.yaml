@@ -2,7 +2,7 @@ name: Spring Boot
 if: {pom.xml build.gradle build.gradle.kts: 'org\.springframework\.boot'}
 rules:
   - if: {pom.xml build.gradle build.gradle.kts: '(<java\.version>|<maven\.compiler\.release>|JavaLanguageVersion\.of\(|JavaVersion\.VERSION_)(?<java>\d{2})'}
-    runtime: {Java: "{{java}}"}
+    application: {requires: ["java >= {{java}}"]}
   - application: {packages: [default-jdk-headless]}
   - if: {mvnw: "", pom.xml: ""}
     let: {package: sh mvnw -B -q -DskipTests package, jars: target}

@@ -3,7 +3,7 @@ if: {wp-includes/version.php: '^\$wp_version'}
 database: mariadb
 rules:
   - if: {wp-includes/version.php: '^\$required_php_version\s*=\s*''(?<php>\d\.\d{1,2})'}
-    runtime: {PHP: "{{php}}"}
+    application: {requires: ["php >= {{php}}"]}
   - if: {wp-config.php: '^\$table_prefix\s*=\s*["''](?<prefix>\w+)'}
     note: a release gets .aplomb/wp-config.php in place of this file; move your own settings there
   - let: {prefix: wp_}
