@@ -46,6 +46,17 @@ class Strapi:
         return json.loads(call("/upload", part.encode(), {"Content-Type": "multipart/form-data; boundary=b"}))[0]["url"]
 
 
+class InstalledStrapi(Strapi):
+    def login(self):
+        assert json.loads(call("/admin/init"))["data"]["hasAdmin"], "a visitor can become the administrator"
+        account = {"email": "admin@example.org", "password": os.environ["ADMIN_PASSWORD"]}
+        answer = call("/admin/login", json.dumps(account).encode(), {"Content-Type": "application/json"})
+        state["headers"]["Authorization"] = "Bearer " + json.loads(answer)["data"]["token"]
+
+    def is_logged_in(self):
+        return "admin@example.org" in call("/admin/users/me")
+
+
 class DokuWiki:
     def login(self):
         form("/doku.php", do="login", u="ada", p=PASSWORD)
@@ -89,7 +100,7 @@ class Notebook:
         return call("/files/" + name.removesuffix(".txt"), text.encode(), {"Content-Type": "text/plain"})
 
 
-application = {"notebook": Notebook, "strapi": Strapi, "dokuwiki": DokuWiki, "wordpress": WordPress}[sys.argv[1]]()
+application = {"notebook": Notebook, "strapi": Strapi, "installed-strapi": InstalledStrapi, "dokuwiki": DokuWiki, "wordpress": WordPress}[sys.argv[1]]()
 action = sys.argv[2]
 if action == "login":
     application.login()
