@@ -6,7 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A language of which an application can require a version, with a sign such as {@code node>=22}. */
+/**
+ * A language of which an application can require a version, with a sign such as {@code node>=22}.
+ */
 public enum Language {
     NODE("node", "Node.js", "nodejs", "from NodeSource's repository"),
     PYTHON("python3", "Python", "python3", "in /usr/local/bin"),
@@ -17,7 +19,9 @@ public enum Language {
     /** What stands between the program and the version in a sign. */
     public static final String AT_LEAST = ">=";
 
-    /** The shell command that succeeds if the program in PATH satisfies the sign in {@code $sign}. */
+    /**
+     * The shell command that succeeds if the program in PATH satisfies the sign in {@code $sign}.
+     */
     public static final String TEST =
             "found=$(\"${sign%>=*}\" --version 2>/dev/null | grep -oE '[0-9]+([.][0-9]+)*' | head -n 1);"
                     + " printf '%s\\n' \"${sign#*>=}\" \"$found\" | sort -CV";

@@ -19,8 +19,8 @@ import java.util.Set;
  * Something that a machine must have before the platform can run on it.
  *
  * @param anyOf its possible signs: the name of a program, {@code user:ACCOUNT[:NUMBER]}, {@code
- *     package:NAME}, that of a {@link Language}, or an absolute path in which {@code *} stands for a part of one directory's
- *     name
+ *     package:NAME}, that of a {@link Language}, or an absolute path in which {@code *} stands for
+ *     a part of one directory's name
  * @param what its description, with Debian's name for a package
  * @param debianPackage the package that provides it, if that is known
  */

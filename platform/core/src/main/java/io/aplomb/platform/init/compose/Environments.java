@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The conversion of the variables of an application's services into its one {@code environment}.
- * It has the server's values, and the line of each other service says how its own differ. Not
+ * The conversion of the variables of an application's services into its one {@code environment}. It
+ * has the server's values, and the line of each other service says how its own differ. Not
  * thread-safe.
  */
 final class Environments {
