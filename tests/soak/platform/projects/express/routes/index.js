@@ -11,6 +11,6 @@ module.exports = express.Router()
     response.end();
   })
   .get("/me", (request, response) => response.send(request.session.name))
-  .post("/files/:name(\\w+)", express.text(), (request, response, next) => request.session.name
+  .post("/files/:name(\\w+)", require("body-parser").text(), (request, response, next) => request.session.name
     ? files.writeFile("public/uploads/" + request.params.name, request.body).then(() => response.send("/uploads/" + request.params.name), next)
     : response.sendStatus(403));
