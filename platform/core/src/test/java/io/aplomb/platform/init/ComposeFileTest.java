@@ -235,6 +235,12 @@ class ComposeFileTest {
     }
 
     @Test
+    void serverWithoutAGracePeriod_getsThatOfCompose() {
+        assertThat(FakeProject.file(convert(shop("init: true"), Map.of())))
+                .contains("stop-timeout: 10 ");
+    }
+
+    @Test
     void worker_getsOnlyItsOwnVariables() {
         Inferred inferred =
                 convert(

@@ -26,6 +26,12 @@ public final class ComposeFile {
     /** The first start of many images copies their files to a volume, and creates the tables. */
     private static final String START_TIMEOUT_S = "600";
 
+    /**
+     * The default of Compose. The first process of many images ignores SIGTERM, and the clients of
+     * a single instance wait until it has been killed.
+     */
+    private static final String DEFAULT_STOP_TIMEOUT_S = "10";
+
     private static final String RESOLVE =
             "convert the output of 'docker compose config', which has resolved it";
 
@@ -193,6 +199,7 @@ public final class ComposeFile {
         new Ports(server, inferred).convert();
         application.put("start-timeout", START_TIMEOUT_S, server.position());
         new ServiceKeys(server, inferred).stopTimeout(application);
+        application.put("stop-timeout", DEFAULT_STOP_TIMEOUT_S, server.position());
         new ServiceKeys(server, inferred).limits();
         directories();
         environments.add(roles.own());
