@@ -38,8 +38,11 @@ def write_note():
     if VALKEY:
         VALKEY.sadd("notes", note[:32])
     execute("INSERT INTO notes VALUES (%s, %s)", [note[:32], note])
-    with open(f"{os.environ['FILES']}/{socket.gethostname()}-{note[0]}", "w") as file:
-        print(note, file=file, flush=True)
+    # Gluster takes a second to refuse a write, and a buffered file would repeat it while it is closed.
+    with open(f"{os.environ['FILES']}/{socket.gethostname()}-{note[0]}", "wb", buffering=0) as file:
+        rest = f"{note}\n".encode()
+        while rest:
+            rest = rest[file.write(rest):]
         os.fsync(file)
     return note
 
