@@ -20,7 +20,12 @@ import java.util.function.Consumer;
 record CheckedRound(Drill drill, Clients.Work work, Duration limit) {
     /** The source of the event, which may use the trial's observations. */
     interface EventSource {
-        Event get(Trial trial) throws IOException;
+        /**
+         * Returns the event.
+         *
+         * @param repaired for an event that goes on after it has repaired its faults
+         */
+        Event get(Trial trial, Runnable repaired) throws IOException;
     }
 
     /** Returns the lines of a report about the selected conditions that a lab cannot create. */
@@ -70,8 +75,8 @@ record CheckedRound(Drill drill, Clients.Work work, Duration limit) {
                                 kind,
                                 () ->
                                         active == null
-                                                ? source.get(trial)
-                                                : under(active, source.get(trial)),
+                                                ? source.get(trial, () -> {})
+                                                : under(active, source.get(trial, active::expire)),
                                 announce);
                 result = result.withViolations(status.violation().stream().toList());
             }

@@ -79,7 +79,7 @@ public final class ConditionDrill {
                     round.run(
                             condition.label(),
                             Optional.of(condition),
-                            trial -> event(step, condition, trial),
+                            (trial, _) -> event(step, condition, trial),
                             line -> drill.out().accept(number + line)));
             note.accept(ReportText.line(trials.getLast()));
         }

@@ -136,10 +136,10 @@ public final class RandomDrill {
                             .run(
                                     KIND,
                                     round.condition(),
-                                    trial ->
+                                    (trial, repaired) ->
                                             new Event(
                                                     round.description(),
-                                                    () -> cause(round, trial.watch(), restarts)),
+                                                    () -> cause(round, trial.watch(), restarts, repaired)),
                                     drill.out());
             if (round.condition().equals(Optional.of(Condition.CLOCK_SKEW))) {
                 roles.clockWasSkewed(new Period(startMs, System.currentTimeMillis()));
@@ -159,7 +159,7 @@ public final class RandomDrill {
         }
     }
 
-    private Optional<String> cause(Round round, ServiceWatch watch, DaemonRestarts restarts)
+    private Optional<String> cause(Round round, ServiceWatch watch, DaemonRestarts restarts, Runnable repaired)
             throws IOException, InterruptedException {
         Injector injector = new Injector(site, lab, watch, note);
         if (round.task().isEmpty()) {
@@ -176,6 +176,8 @@ public final class RandomDrill {
         // The repairs do not give a machine its data back.
         task.fault().ifPresent(watch::begin);
         restarts.start();
+        // A replacement waits for the replicas, which may never catch up under the condition.
+        repaired.run();
         try {
             if (command.get().isEmpty()) {
                 return Optional.empty();
