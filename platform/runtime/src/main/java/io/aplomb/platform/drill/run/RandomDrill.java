@@ -139,7 +139,12 @@ public final class RandomDrill {
                                     (trial, repaired) ->
                                             new Event(
                                                     round.description(),
-                                                    () -> cause(round, trial.watch(), restarts, repaired)),
+                                                    () ->
+                                                            cause(
+                                                                    round,
+                                                                    trial.watch(),
+                                                                    restarts,
+                                                                    repaired)),
                                     drill.out());
             if (round.condition().equals(Optional.of(Condition.CLOCK_SKEW))) {
                 roles.clockWasSkewed(new Period(startMs, System.currentTimeMillis()));
@@ -159,7 +164,8 @@ public final class RandomDrill {
         }
     }
 
-    private Optional<String> cause(Round round, ServiceWatch watch, DaemonRestarts restarts, Runnable repaired)
+    private Optional<String> cause(
+            Round round, ServiceWatch watch, DaemonRestarts restarts, Runnable repaired)
             throws IOException, InterruptedException {
         Injector injector = new Injector(site, lab, watch, note);
         if (round.task().isEmpty()) {
