@@ -20,11 +20,12 @@ def get(path, data=None):
         return json.load(response)
 
 
-def register(history):
+def register(history, earlier=""):
     entry = {"name": secrets.token_hex(8), "began": time.time(), "history": history}
-    entry |= get("/register?name=" + entry["name"], b"") | {"ended": time.time()}
+    entry |= get(f"/register?name={entry['name']}&earlier={earlier}", b"") | {"ended": time.time()}
     with ledger.open("a") as file:
         print(json.dumps(entry), file=file)
+    return entry["name"]
 
 
 def require(condition, problem):
@@ -54,8 +55,9 @@ def check(wanted, unwanted):
 
 
 if command == "write":
+    names = [""] * 10
     while not Path(host + ".stop").exists():
-        register(history=True)
+        names.append(register(history=True, earlier=names[-10]))
         time.sleep(1)
 elif command == "at":
     moment = float(sys.argv[3])

@@ -56,11 +56,14 @@ def encrypt():
         sql("UPDATE accounts SET private = %s WHERE id = %s", [encrypted(name), number])
 
 
-def register(name):
+def register(name, earlier=""):
+    """Also modifies the file of an earlier account, as the making of a thumbnail might."""
     (FILES / name).write_text(name * 100)
     [(number,)] = sql(f"INSERT INTO accounts (name, private, column{VERSION}) VALUES (%s, %s, 1) RETURNING id", [name, encrypted(name)])
     session = secrets.token_hex(8)
     valkey.set(session, number)
+    if earlier:
+        os.utime(FILES / earlier)
     return {"id": number, "session": session}
 
 

@@ -1,6 +1,7 @@
 package io.aplomb.platform.restore;
 
 import io.aplomb.base.Suggestions;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.JobReport;
 import io.aplomb.storage.backup.Moment;
 import java.util.ArrayList;
@@ -11,11 +12,12 @@ import java.util.stream.Stream;
 /**
  * What a restore will do, and what it needs. Immutable.
  *
+ * @param gap that in the backups of the files
  * @param changedSecrets those that had other values at the moment, whether or not they are kept
  * @param releases the applications that have a release command
  */
 public record RestorePlan(
-        RestoreScope scope, RestoreGoal goal, List<String> changedSecrets, List<String> releases) {
+        RestoreScope scope, RestoreGoal goal, Gap gap, List<String> changedSecrets, List<String> releases) {
     /** The name of the consequence that the backups do not reach the time. */
     public static final String EARLIER = "earlier";
 
@@ -62,11 +64,10 @@ public record RestorePlan(
                                 "its sequences and counters: stay ahead of the numbers that they have issued"));
         for (String directory : scope.directories()) {
             parts.add(
-                    goal.files()
-                            .map(files ->
-                                    "the files in %s: as of %s; later ones are removed"
-                                            .formatted(directory, JobReport.time(files.timeMs())))
-                            .orElse("the files in %s: stay as they are".formatted(directory)));
+                    "the files in %s: %s"
+                            .formatted(
+                                    directory,
+                                    goal.files().map(this::files).orElse("stay as they are")));
         }
         scope.valkeys().forEach(set -> parts.add("the keys in %s: %s".formatted(set, keys(set))));
         for (String name : changedSecrets) {
@@ -91,6 +92,18 @@ public record RestorePlan(
                         Stream.of("Plan: stop %s, and restore".formatted(applications())),
                         parts.stream().map(part -> "  " + part))
                 .toList();
+    }
+
+    private String files(Moment files) {
+        String time = JobReport.time(files.timeMs());
+        return gap.equals(Gap.NONE)
+                ? "as of %s; later ones are removed".formatted(time)
+                : "those of %s that the backups of %s have; later ones are removed"
+                        .formatted(time, gapTimes());
+    }
+
+    private String gapTimes() {
+        return JobReport.time(gap.fromMs()) + " and " + JobReport.time(gap.toMs());
     }
 
     private String keys(String set) {
@@ -141,18 +154,26 @@ public record RestorePlan(
 
     /** Returns the report of the finished restore. */
     public String result() {
-        return "Restored %s to %s.".formatted(applications(), time());
+        String restored = "Restored %s to %s".formatted(applications(), time());
+        return gap.equals(Gap.NONE)
+                ? restored + "."
+                : "%s, except for any file that was both created and deleted between %s."
+                        .formatted(restored, gapTimes());
+    }
+
+    private String loss(String application) {
+        String writes = "%s gives up all its writes after %s".formatted(application, time());
+        return gap.equals(Gap.NONE)
+                ? writes
+                : "%s, and any file that was both created and deleted between %s; --time %s has no such files"
+                        .formatted(writes, gapTimes(), JobReport.time(gap.fromMs()));
     }
 
     /** Returns the consequences. Neither value of a changed secret is safe for every secret. */
     public List<Consequence> consequences() {
         List<Consequence> all = new ArrayList<>();
         for (String name : scope.names()) {
-            all.add(
-                    new Consequence(
-                            name,
-                            "%s gives up all its writes after %s".formatted(name, time()),
-                            ""));
+            all.add(new Consequence(name, loss(name), ""));
         }
         Moment asked = goal.request().moment();
         if (asked.backup().isEmpty() && timeMs() < asked.timeMs()) {

@@ -10,6 +10,7 @@ import io.aplomb.platform.restore.RestoreGoal;
 import io.aplomb.platform.restore.RestorePlan;
 import io.aplomb.platform.restore.RestoreRequest;
 import io.aplomb.platform.restore.RestoreScope;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.Moment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -74,7 +75,8 @@ record RestorePlanner(Cluster cluster, Platform site) {
                 goal.secrets().isEmpty()
                         ? List.of()
                         : cluster.restores().changedSecrets(goal.secrets().get(), scope.secrets());
-        return new RestorePlan(scope, goal, changed, releases);
+        Gap gap = goal.files().isEmpty() ? Gap.NONE : cluster.restores().gap(goal.files().get());
+        return new RestorePlan(scope, goal, gap, changed, releases);
     }
 
     private Optional<Moment> find(boolean wanted, Moment moment)

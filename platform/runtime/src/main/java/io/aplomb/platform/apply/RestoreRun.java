@@ -139,7 +139,9 @@ public final class RestoreRun {
         if (!Health.isActive(cluster.snapshot())) {
             throw new IOException("this is the standby site; run the command at the active one");
         } else if (site.backups().isEmpty()) {
-            throw new IOException("this platform has no backups");
+            throw new IOException(
+                    "this platform has no backups, so there is no earlier state; to make them from now on, add 'backups' to the file"
+                            + (Source.isInLab() ? ", and start the lab with --keep backups" : ""));
         }
     }
 

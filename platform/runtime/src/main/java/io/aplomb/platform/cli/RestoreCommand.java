@@ -88,7 +88,12 @@ record RestoreCommand(Map<String, String> environment, PrintStream out) {
         }
         long timeMs =
                 JobReport.parseTime(command.value(option, ""))
-                        .orElseThrow(() -> new IOException(JobReport.TIME_FORM));
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "%s; it is now %s"
+                                                .formatted(
+                                                        JobReport.TIME_FORM,
+                                                        JobReport.time(System.currentTimeMillis()))));
         if (timeMs > System.currentTimeMillis()) {
             throw new IOException(
                     "%s is in the future; it is %s"

@@ -6,6 +6,7 @@ import io.aplomb.api.admin.Counters;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.restore.RestoreScope;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.Moment;
 import io.aplomb.storage.backup.node.RestoreAdmin;
 import java.io.IOException;
@@ -31,6 +32,9 @@ final class FakeRestores implements RestoreAdmin {
 
     /** The time at which the backups of the database end. */
     long untilMs = Long.MAX_VALUE;
+
+    /** The gap in the backups of the files around any time. */
+    Gap gap = Gap.NONE;
 
     private final NavigableMap<Long, State> history = new TreeMap<>();
     private final FakeCluster cluster;
@@ -93,6 +97,11 @@ final class FakeRestores implements RestoreAdmin {
                 wanted.job(),
                 wanted.backup(),
                 wanted.job().equals("database") ? Math.min(timeMs, untilMs) : timeMs);
+    }
+
+    @Override
+    public Gap gap(Moment files) {
+        return gap;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.restore.RestoreRequest;
 import io.aplomb.platform.restore.RestoreScope;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.Moment;
 import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
@@ -119,6 +120,22 @@ class RestoreRunTest {
         assertThat(cluster.applications.ended).containsExactly("web.release");
         assertServing();
         platform.assertConverged(FILE);
+    }
+
+    @Test
+    void restore_betweenTwoBackupsOfFiles_namesWhatNeitherHas_beforeItAsks() throws Exception {
+        data.gap = new Gap(60_000, 360_000);
+        String lost =
+                "any file that was both created and deleted between 1970-01-01T00:01:00Z and 1970-01-01T00:06:00Z";
+        confirmed.remove("web");
+
+        assertThatThrownBy(this::restore)
+                .hasMessageContaining(lost + "; --time 1970-01-01T00:01:00Z has no such files");
+        assertThat(printed).noneMatch(line -> line.matches(" +the files in .*: as of .*"));
+
+        confirmed.add("web");
+        restore();
+        assertThat(printed).anyMatch(line -> line.endsWith("except for " + lost + "."));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Gatherers;
 
 /** The choice of the backups and snapshots to keep. */
 public final class Retention {
@@ -22,6 +25,9 @@ public final class Retention {
 
     /** The limit for {@link JobOption#KEEP_WITHIN}. Every commit carries the list of backups. */
     private static final int MAX_RECENT = 99;
+
+    /** The number of deletions whose files a frequent job keeps beyond the usual periods. */
+    private static final int KEPT_DELETIONS = 16;
 
     /** An import falls back to an older description if the newest is unreadable. */
     private static final int KEPT_DESCRIPTIONS = 2;
@@ -54,7 +60,31 @@ public final class Retention {
         kept.addAll(lastOfPeriods(newestFirst, HOUR_MS, settings.number(JobOption.KEEP_HOURLY)));
         kept.addAll(lastOfPeriods(newestFirst, DAY_MS, settings.number(JobOption.KEEP_DAILY)));
         kept.addAll(lastOfPeriods(newestFirst, WEEK_MS, settings.number(JobOption.KEEP_WEEKLY)));
+        if (settings.hasFiles() && settings.intervalMs(JobOption.KEEP_WITHIN).isPresent()) {
+            kept.addAll(
+                    aroundDeletions(
+                            newestFirst.reversed().stream()
+                                    .dropWhile(each -> !kept.contains(each))
+                                    .toList()));
+        }
         return kept;
+    }
+
+    /**
+     * Returns the backups before and after the largest decreases of the size. A file that was
+     * deleted soon after its creation is in no hourly or daily backup, and the time just before a
+     * deletion is the one that users restore.
+     */
+    private static List<Backup> aroundDeletions(List<Backup> oldestFirst) {
+        ToLongFunction<List<Backup>> growth =
+                pair -> pair.getLast().sizeBytes() - pair.getFirst().sizeBytes();
+        return oldestFirst.stream()
+                .gather(Gatherers.windowSliding(2))
+                .filter(pair -> growth.applyAsLong(pair) < 0)
+                .sorted(Comparator.comparingLong(growth))
+                .limit(KEPT_DELETIONS)
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**

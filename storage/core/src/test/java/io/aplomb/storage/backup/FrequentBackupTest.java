@@ -40,6 +40,10 @@ final class FrequentBackupTest {
 
     /** Adds a backup that takes a minute, and is named after the minute in which it begins. */
     private static Job backedUp(Job job, long minute, String problem) {
+        return backedUp(job, minute, problem, 9);
+    }
+
+    private static Job backedUp(Job job, long minute, String problem, long sizeBytes) {
         long atMs = START + minute * MINUTE;
         Backup.Details details = new Backup.Details("", 0, "", "", "print", 0);
         Backup backup =
@@ -48,7 +52,7 @@ final class FrequentBackupTest {
                         "a",
                         atMs,
                         atMs + MINUTE,
-                        9,
+                        sizeBytes,
                         0,
                         0,
                         details,
@@ -92,6 +96,37 @@ final class FrequentBackupTest {
                 .allMatch(age -> age % 60 == 0);
         assertThat(ages.stream().filter(age -> age >= 48 * 60).map(age -> age / (24 * 60)))
                 .containsExactly(21L, 14L, 7L, 6L, 5L, 4L, 3L, 2L);
+    }
+
+    @Test
+    void retention_keepsTheBackupsAroundTheLargestDeletions_untilTheOldestBackupIsLater() {
+        Job job = FILES;
+        long sizeBytes = 1_000_000;
+        for (long minute = 0; minute < 9 * 24 * 60; minute += 5) {
+            // Small files come and go all the time. The accident is on the second day.
+            sizeBytes += minute == 2_005 ? -50_000 : minute % 10 == 0 ? 200 : -100;
+            job = backedUp(job, minute, "", sizeBytes);
+            assertThat(job.backups()).hasSizeLessThanOrEqualTo(73 + 42 + 11 + 32);
+            if (minute == 6 * 24 * 60) {
+                assertThat(point(job, START + 2_003 * MINUTE).backups())
+                        .map(Backup::snapshot)
+                        .containsExactly("2000", "2005");
+            }
+        }
+
+        assertThat(job.find("2000")).isEmpty();
+    }
+
+    @Test
+    void gap_liesBetweenTwoVerifiedBackups_unlessTheFilesWereUnchanged() {
+        Job quiet = backedUpAt(FILES, 0).withUnchanged("0", START + 10 * MINUTE);
+        Job job = backedUpAt(backedUp(quiet, 15, "unreadable"), 20);
+
+        assertThat(Gap.around(job, START + 7 * MINUTE)).isEqualTo(Gap.NONE);
+        assertThat(Gap.around(job, START + 10 * MINUTE)).isEqualTo(Gap.NONE);
+        assertThat(Gap.around(job, START + 15 * MINUTE))
+                .isEqualTo(new Gap(START + 10 * MINUTE, START + 20 * MINUTE));
+        assertThat(Gap.around(job, START + 20 * MINUTE - 999)).isEqualTo(Gap.NONE);
     }
 
     @Test

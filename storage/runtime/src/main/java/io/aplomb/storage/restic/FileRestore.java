@@ -129,7 +129,7 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
         }
         Path saved = extract(source.path().relativize(live), producer);
         // The saved attributes of the source do not apply to the parent.
-        return new FileRestore(new Supplement("", 0, supplement.entries()), work)
+        return new FileRestore(supplement.withoutTop(), work)
                 .merge(
                         target,
                         directory -> {
@@ -183,7 +183,7 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
                     return "";
                 };
         String _ =
-                new FileRestore(new Supplement("", 0, supplement.entries()), work)
+                new FileRestore(supplement.withoutTop(), work)
                         .place(target, entries, List.of("--delete", "--checksum", "--force"));
     }
 

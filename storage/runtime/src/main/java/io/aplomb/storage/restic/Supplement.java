@@ -28,26 +28,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Scanner;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 
 /**
  * What restic omits from the backup of a directory, stored as JSON in a snapshot of its own: the
  * attributes of the directory itself, sockets, the holes of sparse files, hard links between files
- * that are not regular, and the targets of symbolic links that are not UTF-8. Immutable.
+ * that are not regular, the targets of symbolic links that are not UTF-8, and times of creation.
+ * Immutable.
  *
  * @param top a tar file, in Base64, whose only member is the directory; empty if it is unknown
  * @param specialFiles the number of files that are neither regular nor directories
+ * @param createdByMs for the recent files that were modified after their creation, a time by which
+ *     they existed; the names are like those of the entries
  */
-public record Supplement(String top, long specialFiles, List<Entry> entries) {
+public record Supplement(
+        String top, long specialFiles, List<Entry> entries, Map<String, Long> createdByMs) {
     /** The supplement of a backup that has none. */
-    public static final Supplement NONE = new Supplement("", 0, List.of());
+    public static final Supplement NONE = new Supplement("", 0, List.of(), Map.of());
 
     /** Bounds the memory that the owner of a directory can make the daemon use. */
     private static final int MAX_CHARS = 16 << 20;
 
     /** The size of an entry in JSON, without its names. */
     private static final int ENTRY_CHARS = 160;
+
+    /** The same for a time of creation. */
+    private static final int CREATION_CHARS = 20;
 
     /** A file system that compresses makes most files seem to have small holes. */
     private static final long MIN_HOLES_BYTES = 64 << 10;
@@ -90,9 +99,23 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             long modifiedNs,
             long holesBytes) {}
 
-    /** Copies the list. */
+    /** Copies the collections. The backups of cluster version 4 have no times of creation. */
     public Supplement {
         entries = List.copyOf(entries);
+        createdByMs = Map.copyOf(Objects.requireNonNullElse(createdByMs, Map.of()));
+    }
+
+    /** Returns the supplement of a part of the directory, without the attributes of the top. */
+    Supplement withoutTop() {
+        return new Supplement("", 0, entries, createdByMs);
+    }
+
+    /** Returns those of the recent files of a copy that are known to have existed at a time. */
+    Set<Path> createdBy(long timeMs, Path copy) {
+        return createdByMs.entrySet().stream()
+                .filter(each -> each.getValue() <= timeMs)
+                .map(each -> RawNames.resolve(copy, bytes(each.getKey())))
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -104,6 +127,7 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
         Path top = work.resolve("top.tar");
         Path list = work.resolve("entries");
         Path all = work.resolve("all");
+        Path recent = work.resolve("recent");
         List<String> command =
                 new ArrayList<>(
                         List.of(
@@ -113,13 +137,14 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
                                 "sh",
                                 top.toString(),
                                 list.toString(),
-                                all.toString()));
+                                all.toString(),
+                                recent.toString()));
         if (tree.isBrick()) {
             command.addAll(0, Restic.WITHOUT_TRUSTED);
             command.addAll(GLUSTER_NAMES);
         }
         SystemPrograms.run(tree.inside(), command.toArray(String[]::new));
-        return new Scan(read(tree, top, list), fingerprint(tree, all));
+        return new Scan(read(tree, top, list, readCreations(recent)), fingerprint(tree, all));
     }
 
     private static String fingerprint(Restic.Tree tree, Path listing) throws IOException {
@@ -129,7 +154,27 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
         return HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
     }
 
-    private static Supplement read(Restic.Tree tree, Path top, Path list) throws IOException {
+    /** Reads whole seconds. The time of creation is 0 if it is unknown. */
+    private static Map<String, Long> readCreations(Path recent) throws IOException {
+        Map<String, Long> createdByMs = new HashMap<>();
+        long chars = 0;
+        try (Scanner fields = new Scanner(recent, ISO_8859_1).useDelimiter("\0")) {
+            while (fields.hasNext() && chars < MAX_CHARS / 2) {
+                long created = Long.parseLong(fields.next());
+                long modified = Long.parseLong(fields.next());
+                String name = fields.next();
+                if (0 < created && created < modified && name.startsWith("./")) {
+                    createdByMs.put(name.substring(2), TimeUnit.SECONDS.toMillis(created + 1));
+                    chars += CREATION_CHARS + name.length();
+                }
+            }
+        }
+        return createdByMs;
+    }
+
+    private static Supplement read(
+            Restic.Tree tree, Path top, Path list, Map<String, Long> createdByMs)
+            throws IOException {
         Path directory = tree.path();
         // Gluster gives each file of a brick a further name.
         String singleLink = tree.isBrick() ? "2" : "1";
@@ -161,7 +206,7 @@ public record Supplement(String top, long specialFiles, List<Entry> entries) {
             }
         }
         return new Supplement(
-                Base64.getEncoder().encodeToString(Files.readAllBytes(top)), specialFiles, entries);
+                Base64.getEncoder().encodeToString(Files.readAllBytes(top)), specialFiles, entries, createdByMs);
     }
 
     private static Entry entry(String[] fields, String name, String target, String singleLink) {

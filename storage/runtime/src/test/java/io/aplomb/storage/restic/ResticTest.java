@@ -356,7 +356,8 @@ class ResticTest {
         Path copy = work();
         restic.extract(earlier, Supplement.NONE, copy);
 
-        new LaterFiles(earlier, later, Supplement.NONE, 3_000_000).addTo(restic, copy);
+        assertThat(new LaterFiles(earlier, later, Supplement.NONE, 3_000_000).addTo(restic, copy))
+                .isEmpty();
 
         assertThat(
                         sh(
@@ -378,6 +379,40 @@ class ResticTest {
                         new/before:new
                         """);
         assertThat(directory.resolve("outside")).isEmptyDirectory();
+    }
+
+    @Test
+    void laterFiles_keepAFileThatWasCreatedBeforeTheTime_andModifiedAfterIt() throws Exception {
+        sh("echo old >source/saved");
+        String earlier = store();
+        sh(
+                """
+                cd source; mkdir d empty; echo first | tee d/photo "$(printf 'caf\\351')"
+                sleep 1
+                """);
+        long timeMs = System.currentTimeMillis() / 1_000 * 1_000;
+        sh(
+                """
+                cd source; echo second | tee saved d/photo caf* d/later empty/later
+                sleep 1; echo third >d/later
+                """);
+        Supplement scanned =
+                Supplement.scan(restic.tree(guarded("source"), List.of()), work()).supplement();
+        Supplement supplement = Json.read(Json.write(scanned), Supplement.class);
+        Path copy = work();
+        restic.extract(earlier, Supplement.NONE, copy);
+
+        List<Path> tooNew = new LaterFiles(earlier, store(), supplement, timeMs).addTo(restic, copy);
+
+        assertThat(tooNew).hasSize(2).contains(Path.of("d/photo"));
+        assertThat(sh("cd \"$1\"; cat saved d/* caf*; ls d empty", copy.toString()))
+                .isEqualTo("old\nsecond\nsecond\nd:\nphoto\n\nempty:\n");
+    }
+
+    @Test
+    void supplement_ofAnEarlierRelease_hasNoTimesOfCreation() throws Exception {
+        assertThat(Json.read("{'top': '', 'specialFiles': 0, 'entries': []}".replace('\'', '"'), Supplement.class))
+                .isEqualTo(Supplement.NONE);
     }
 
     @Test

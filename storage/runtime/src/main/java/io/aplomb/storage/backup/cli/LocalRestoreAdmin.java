@@ -5,6 +5,7 @@ import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.Poll;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.Moment;
 import io.aplomb.storage.backup.Run;
@@ -60,6 +61,13 @@ record LocalRestoreAdmin(BackupCall call) implements RestoreAdminClient.Local {
 
     private Moment lookUp(Moment wanted) throws CommandFailure, IOException {
         return Json.read(call.await(self(), peers().find(self(), wanted)), Moment.class);
+    }
+
+    @Override
+    public Gap gap(Moment files) throws CommandFailure {
+        return files.backup().isEmpty()
+                ? Gap.around(call.job(files.job()), files.timeMs())
+                : Gap.NONE;
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.SystemPrograms;
-import io.aplomb.host.rpc.Json;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Job;
@@ -15,7 +14,6 @@ import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.FileRestore;
 import io.aplomb.storage.restic.GuardedDirectory;
-import io.aplomb.storage.restic.LaterFiles;
 import io.aplomb.storage.restic.ScratchDirectory;
 import io.aplomb.storage.restic.SnapshotFiles;
 import io.aplomb.storage.restic.SpaceGuard;
@@ -75,7 +73,7 @@ record Restoration(RunContext context) {
             // Only downloads fill this cache, so each new part of the index is read back once.
             context.restic().useCache(context.local().cacheDirectory().resolve("trials"));
             Path target = privateDirectory(scratch, "data");
-            Supplement supplement = supplement(backup);
+            Supplement supplement = context.supplement(backup);
             ScratchDirectory.requireSpace(target, 0);
             context.task().step("extracting the changes of backup " + backup.snapshot());
             return SpaceGuard.run(
@@ -97,7 +95,7 @@ record Restoration(RunContext context) {
      * which can be larger than any disk. If they do not fit, the files are only read.
      */
     private String tryFiles(Backup backup, Path target) throws IOException, InterruptedException {
-        Supplement supplement = supplement(backup);
+        Supplement supplement = context.supplement(backup);
         boolean fillsHoles = context.restic().savedBytes(supplement) < supplement.holesBytes();
         if (!fillsHoles || ScratchDirectory.shortage(target, backup.sizeBytes()).isEmpty()) {
             return extract(backup, supplement, target);
@@ -153,9 +151,9 @@ record Restoration(RunContext context) {
         GuardedDirectory source = context.local().directory(context.job().settings().source());
         context.task().step("restoring %s from backup %s".formatted(path, backup.snapshot()));
         try (ScratchDirectory work = context.scratch()) {
-            Supplement supplement = supplement(backup);
-            List<Backup> following = context.job().following(backup, request.timeMs());
-            FileRestore.PathProducer producer = paths(backup, supplement, request.timeMs());
+            Supplement supplement = context.supplement(backup);
+            LaterBackups later = new LaterBackups(context, backup, request.timeMs());
+            FileRestore.PathProducer producer = paths(backup, supplement, later);
             String live =
                     new FileRestore(supplement, work.path()).mergePath(source, path, producer);
             return "%s is restored, from backup %s, which began at %s%s"
@@ -163,7 +161,7 @@ record Restoration(RunContext context) {
                             live,
                             backup.snapshot(),
                             JobReport.time(backup.startedAtMs()),
-                            completion(backup, following, request.timeMs()));
+                            later.description(source.path().relativize(Path.of(live))));
         }
     }
 
@@ -174,7 +172,8 @@ record Restoration(RunContext context) {
         GuardedDirectory source = context.local().directory(job.settings().source());
         context.task().step("restoring %s from backup %s".formatted(directory, backup.snapshot()));
         try (ScratchDirectory work = context.scratch()) {
-            Supplement supplement = supplement(backup);
+            Supplement supplement = context.supplement(backup);
+            LaterBackups later = new LaterBackups(context, backup, request.timeMs());
             return SpaceGuard.run(
                     source.path(),
                     () -> {
@@ -182,28 +181,25 @@ record Restoration(RunContext context) {
                                 .replace(
                                         source,
                                         directory,
-                                        paths(backup, supplement, request.timeMs()));
+                                        paths(backup, supplement, later));
                         return "%s is restored, from backup %s%s"
                                 .formatted(
                                         directory,
                                         backup.snapshot(),
-                                        completion(
-                                                backup,
-                                                job.following(backup, request.timeMs()),
-                                                request.timeMs()));
+                                        later.description(source.path().relativize(directory)));
                     });
         }
     }
 
     /** Returns the work that extracts a path as of a time. The empty path stands for all files. */
-    private FileRestore.PathProducer paths(Backup backup, Supplement supplement, long timeMs) {
+    private FileRestore.PathProducer paths(Backup backup, Supplement supplement, LaterBackups later) {
         return (directory, relative) -> {
             if (relative.toString().isEmpty()) {
                 String _ = extract(backup, supplement, directory);
             } else {
                 context.restic().extractPath(backup.snapshot(), supplement, directory, relative);
             }
-            addLater(backup, context.job().following(backup, timeMs), timeMs, directory);
+            later.addTo(directory);
         };
     }
 
@@ -294,27 +290,20 @@ record Restoration(RunContext context) {
         }
     }
 
-    private Supplement supplement(Backup backup) throws IOException, InterruptedException {
-        String snapshot = backup.details().supplement();
-        return snapshot.isEmpty()
-                ? Supplement.NONE
-                : Json.read(context.restic().readText(snapshot), Supplement.class);
-    }
-
     private String restoreFiles(Backup backup, Optional<GuardedDirectory> into, Request request)
             throws IOException, InterruptedException {
         GuardedDirectory target =
                 into.isPresent()
                         ? into.get()
                         : context.local().directory(context.job().settings().source());
-        Supplement supplement = supplement(backup);
+        Supplement supplement = context.supplement(backup);
         try (ScratchDirectory work = context.scratch()) {
-            List<Backup> following = context.job().following(backup, request.timeMs());
+            LaterBackups later = new LaterBackups(context, backup, request.timeMs());
             FileRestore restore = new FileRestore(supplement, work.path(), request.keepsNewer());
             FileRestore.Producer producer =
                     directory -> {
                         String extracted = extract(backup, supplement, directory);
-                        addLater(backup, following, request.timeMs(), directory);
+                        later.addTo(directory);
                         long startMs = SystemClock.nowMs();
                         context.task()
                                 .step(
@@ -334,37 +323,8 @@ record Restoration(RunContext context) {
                     .formatted(
                             result,
                             JobReport.time(backup.startedAtMs()),
-                            completion(backup, following, request.timeMs()));
+                            later.description(Path.of("")));
         }
-    }
-
-    /** Adds to the extracted files of a backup those of later backups that existed at a time. */
-    private void addLater(Backup backup, List<Backup> following, long timeMs, Path copy)
-            throws IOException, InterruptedException {
-        for (Backup each : following) {
-            context.task().step("adding files of backup " + each.snapshot());
-            LaterFiles later =
-                    new LaterFiles(backup.snapshot(), each.snapshot(), supplement(each), timeMs);
-            SpaceGuard.run(
-                    copy,
-                    () -> {
-                        later.addTo(context.restic(), copy);
-                        return "";
-                    });
-        }
-    }
-
-    /** Returns the end of a result, which says how far the files reach towards a time. */
-    private static String completion(Backup backup, List<Backup> following, long timeMs) {
-        long untilMs = (following.isEmpty() ? backup : following.getLast()).untilMs();
-        String added =
-                following.isEmpty()
-                        ? ""
-                        : ", with the files until %s of backup %s"
-                                .formatted(JobReport.time(timeMs), following.getLast().snapshot());
-        return untilMs < timeMs
-                ? "%s; no backup has the changes after %s".formatted(added, JobReport.time(untilMs))
-                : added;
     }
 
     private String extract(Backup backup, Supplement supplement, Path target)

@@ -2,6 +2,7 @@ package io.aplomb.storage.backup.node;
 
 import io.aplomb.api.admin.Counters;
 import io.aplomb.host.command.CommandFailure;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.Moment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ public interface RestoreAdmin {
 
     /** Returns the latest state that the backups have up to a moment, or fails if there is none. */
     Moment find(Moment wanted) throws CommandFailure, IOException, InterruptedException;
+
+    /** Returns the gap between the backups of files that has a moment which has been found. */
+    Gap gap(Moment files) throws CommandFailure, IOException, InterruptedException;
 
     /** Makes the present state of a job's source restorable. Nothing may write to it meanwhile. */
     Moment save(String job) throws CommandFailure, IOException, InterruptedException;

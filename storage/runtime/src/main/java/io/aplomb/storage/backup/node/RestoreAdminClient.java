@@ -6,6 +6,7 @@ import io.aplomb.host.command.AdminHandlers;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
+import io.aplomb.storage.backup.Gap;
 import io.aplomb.storage.backup.Moment;
 import java.io.IOException;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.Map;
 public record RestoreAdminClient(AdminChannel channel) implements RestoreAdmin {
     private static final Operation<Moment, Moment> FIND =
             new Operation<>("restore-admin.find", Moment.class, Moment.class);
+    private static final Operation<Moment, Gap> GAP =
+            new Operation<>("restore-admin.gap", Moment.class, Gap.class);
     private static final Operation<String, Moment> SAVE =
             new Operation<>("restore-admin.save", String.class, Moment.class);
     private static final Operation<Opening, Copy> OPEN =
@@ -68,6 +71,7 @@ public record RestoreAdminClient(AdminChannel channel) implements RestoreAdmin {
     /** Adds the daemon's side of these calls. */
     public static void addHandlers(AdminHandlers<Local> handlers) {
         handlers.on(FIND, RestoreAdmin::find);
+        handlers.on(GAP, RestoreAdmin::gap);
         handlers.on(SAVE, RestoreAdmin::save);
         handlers.on(OPEN, (admin, it) -> admin.open(it.moment(), it.passwords(), it.pid()));
         handlers.onVoid(CLOSE, RestoreAdmin::close);
@@ -91,6 +95,11 @@ public record RestoreAdminClient(AdminChannel channel) implements RestoreAdmin {
     @Override
     public Moment find(Moment wanted) throws CommandFailure, IOException {
         return channel.call(FIND, wanted);
+    }
+
+    @Override
+    public Gap gap(Moment files) throws CommandFailure, IOException {
+        return channel.call(GAP, files);
     }
 
     @Override

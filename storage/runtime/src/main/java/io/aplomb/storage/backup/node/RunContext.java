@@ -1,6 +1,8 @@
 package io.aplomb.storage.backup.node;
 
 import io.aplomb.host.backup.BackupEngine;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.storage.backup.Backup;
 import io.aplomb.storage.backup.Catalog;
 import io.aplomb.storage.backup.CatalogCodec;
 import io.aplomb.storage.backup.Destination;
@@ -13,6 +15,7 @@ import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.ScratchDirectory;
+import io.aplomb.storage.restic.Supplement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -89,5 +92,13 @@ record RunContext(NodeContext local, Task task, Run run, Destination destination
                         .formatted(
                                 purpose, Objects.hash(local.state().toString(), settings.name()));
         return ScratchDirectory.create(parent, prefix);
+    }
+
+    /** Reads the supplement of a backup of files. */
+    Supplement supplement(Backup backup) throws IOException, InterruptedException {
+        String snapshot = backup.details().supplement();
+        return snapshot.isEmpty()
+                ? Supplement.NONE
+                : Json.read(restic().readText(snapshot), Supplement.class);
     }
 }
