@@ -20,7 +20,7 @@ final class CommandOverview {
                     new Group("Build a whole platform", "init plan apply drill app"),
                     new Group("Operate it", "maintain machine restore rebuild"),
                     new Group("Try it on this computer", "demo lab"),
-                    new Group("See what is happening", "status top logs timeline availability"),
+                    new Group("See what happens", "status top logs history timeline availability"),
                     new Group("Find a problem", "doctor explain probe simulate report"),
                     new Group("Protect data", "db volume mirror backup site"),
                     new Group("Keep services running", "resource constraint tag ticket alert"),

@@ -22,6 +22,7 @@ final class PlatformOperations {
     private static final Duration MONTH = Duration.ofDays(30);
     private static final int HOUR_S = 3_600;
     private static final int LINES = 200;
+    private static final int PLOT_POINTS = 240;
 
     /** Enough for interactive reading; use the machine's own tools for more. */
     private static final int MAX_LINES = 5_000;
@@ -102,6 +103,15 @@ final class PlatformOperations {
 
     private void addApplications(RoutingTable table) {
         table.get(
+                "/history",
+                Role.VIEWER,
+                "Returns the load, the requests and the events of a platform's last 30 days.",
+                List.of(
+                        new Query("since", Kind.TIME, "24h", "age of the beginning"),
+                        new Query("until", Kind.TIME, "1s", "age of the end")),
+                JsonObject.class,
+                this::history);
+        table.get(
                 "/applications",
                 Role.VIEWER,
                 "Returns each application with its release, instances, workers and jobs.",
@@ -114,6 +124,16 @@ final class PlatformOperations {
                 List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
                 Lines.class,
                 this::applicationLog);
+    }
+
+    private Reply history(ApiCall call) throws IOException, HttpStatusException {
+        long nowMs = System.currentTimeMillis();
+        return JsonResponses.text(
+                services.platform()
+                        .history(
+                                nowMs - call.time("since", DAY).toMillis(),
+                                nowMs - call.time("until", Duration.ZERO).toMillis(),
+                                PLOT_POINTS));
     }
 
     private Reply workload(ApiCall call) throws IOException, HttpStatusException {

@@ -73,6 +73,9 @@ public interface Platform {
     /** Returns the applications of the platform file, if one has been applied. */
     List<ApplicationStatus> applications() throws IOException;
 
+    /** Returns the history of a period, in the format of {@code aplomb history --json}. */
+    String history(long fromMs, long toMs, int points) throws IOException;
+
     /** Returns the latest lines of an application's output on all machines, oldest first. */
     List<String> applicationLog(String application, int lines) throws IOException;
 

@@ -13,6 +13,7 @@ import {language, preferredLanguage, problemText, setLanguage, t} from './messag
 const PAGES = {
   platform: {role: 'viewer', load: async () => platformPage},
   applications: {role: 'viewer', load: async () => (await import('./applications.js')).applicationsPage},
+  history: {role: 'viewer', load: async () => (await import('./history.js')).historyPage},
   statistics: {role: 'viewer', load: async () => (await import('./statistics.js')).statisticsPage},
   cache: {role: 'viewer', load: async () => (await import('./cache.js')).cachePage},
   incidents: {role: 'viewer', load: async () => (await import('./incidents.js')).incidentsPage},
@@ -29,8 +30,17 @@ const loaded = {platform: platformPage};
 let theme = localStorage.getItem(THEME_STORAGE_KEY) ?? 'auto';
 let loginError = null;
 let announced = '';
+let hadSession = false;
 
 function draw() {
+  // Pages, dialogs and drafts keep what a user has seen, and only a reload removes all of it.
+  if (hadSession && state.session === null) {
+    setRenderer(() => {});
+    document.body.replaceChildren();
+    location.reload();
+    return;
+  }
+  hadSession = Boolean(state.session);
   render(state.session === null ? login() : frame(), document.getElementById('app'));
   // A timing mark for the browser's developer tools and for tests/bench/console/run.
   if (state.snapshot !== null && performance.getEntriesByName('picture').length === 0) performance.mark('picture');

@@ -9,11 +9,14 @@ const COLOURS = ['--accent', '--failing', '--aside', '--up', '--down', '--faint'
 
 let library = null;
 
-/** Renders lines [{name, values}] over time, with a text alternative for screen readers. */
-export function plot(title, atMs, lines, format) {
+/**
+ * Renders lines [{name, values}] over time, with a text alternative for screen readers.
+ * The options are marksMs, the times of events, and select, which receives the period over which the user has dragged.
+ */
+export function plot(title, atMs, lines, format, options = {}) {
   const last = lines.map(line => `${line.name} ${format(line.values.findLast(value => value !== null) ?? 0)}`).join(', ');
   return html`<figure><figcaption>${title}</figcaption>
-    <aplomb-plot role="img" aria-label=${`${title}: ${last}`} .plotted=${{atMs, lines, format}}></aplomb-plot></figure>`;
+    <aplomb-plot role="img" aria-label=${`${title}: ${last}`} .plotted=${{atMs, lines, format, ...options}}></aplomb-plot></figure>`;
 }
 
 class Plot extends HTMLElement {
@@ -56,6 +59,21 @@ class Plot extends HTMLElement {
     requestAnimationFrame(() => this.#chart?.setLegend({idx: this.#plotted.atMs.length - 1}));
   }
 
+  #drawMarks(chart, colour) {
+    const {left, top, width, height} = chart.bbox;
+    chart.ctx.fillStyle = colour;
+    for (const ms of this.#plotted.marksMs ?? []) {
+      chart.ctx.fillRect(Math.min(Math.max(left, chart.valToPos(ms / 1000, 'x', true)), left + width), top, 1, height);
+    }
+  }
+
+  #select(chart) {
+    const {left, width} = chart.select;
+    if (width === 0 || !this.#plotted.select) return;
+    chart.setSelect({width: 0, height: 0}, false);
+    this.#plotted.select(chart.posToVal(left, 'x') * 1000, chart.posToVal(left + width, 'x') * 1000);
+  }
+
   #data() {
     return [this.#plotted.atMs.map(ms => ms / 1000), ...this.#plotted.lines.map(line => line.values)];
   }
@@ -80,20 +98,25 @@ class Plot extends HTMLElement {
     };
     const {format, lines} = this.#plotted;
     const axis = {stroke: colour('--faint'), grid: {stroke: colour('--line'), width: 1}, ticks: {show: false}, font: '12px system-ui'};
-    const hour = new Intl.DateTimeFormat(language, {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'});
+    const clock = {hour: '2-digit', minute: '2-digit', hourCycle: 'h23'};
+    const date = {day: 'numeric', month: 'short'};
+    const [hour, day, both] = [clock, date, {...date, ...clock}].map(fields => new Intl.DateTimeFormat(language, fields));
+    const markColour = colour('--faint');
     const options = {
       width: this.clientWidth,
       height: HEIGHT,
-      cursor: {y: false, points: {size: 6}, sync: {key: 'hour'}},
+      cursor: {y: false, points: {size: 6}, sync: {key: 'hour', filters: {pub: type => type === 'mousemove' || type === 'mouseleave'}}, drag: {setScale: !this.#plotted.select}},
+      hooks: {drawAxes: [chart => this.#drawMarks(chart, markColour)], setSelect: [chart => this.#select(chart)]},
       scales: {y: {range: (_, low, high) => [0, Math.max(1, high * 1.08)]}},
       axes: [
-        {...axis, grid: {show: false}, values: (_, times) => times.map(time => hour.format(time * 1000)), size: 26, space: 70},
+        {...axis, grid: {show: false}, values: (_, times) => times.map(time => (new Date(time * 1000).toTimeString().startsWith('00:00') ? day : hour).format(time * 1000)), size: 26, space: 70},
         {...axis, values: (_, values) => values.map(value => format(value)), size: 58, space: 34},
       ],
       series: [
-        {label: t('time'), value: (_, time) => (time === null ? '' : hour.format(time * 1000))},
+        {label: t('time'), value: (_, time) => (time === null ? '' : (this.#plotted.select ? both : hour).format(time * 1000))},
         ...lines.map((line, index) => ({
-          label: line.name, stroke: colour(COLOURS[index % COLOURS.length]), dash: DASHES[index % DASHES.length], width: 1.75, points: {show: false},
+          label: line.name, stroke: colour(COLOURS[index % COLOURS.length]), dash: DASHES[index % DASHES.length], width: 1.75,
+          points: {show: false, size: 4, filter: isolated},
           value: (_, value) => (value === null ? '' : format(value)),
         })),
       ],
@@ -102,6 +125,13 @@ class Plot extends HTMLElement {
     probe.remove();
     return options;
   }
+}
+
+/** Returns the points that have no neighbour, which a line does not show. */
+function isolated(chart, series) {
+  const values = chart.data[series];
+  const alone = [...values.keys()].filter(i => values[i] !== null && (values[i - 1] ?? null) === null && (values[i + 1] ?? null) === null);
+  return alone.length > 0 ? alone : null;
 }
 
 async function load() {

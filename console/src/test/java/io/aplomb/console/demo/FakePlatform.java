@@ -81,6 +81,18 @@ public final class FakePlatform implements Platform {
     }
 
     @Override
+    public String history(long fromMs, long toMs, int points) {
+        return """
+        {"steps": {"fromMs": %d, "stepMs": 60000, "points": 2},
+         "series": [{"part": {"kind": "APPLICATION", "name": "shop"}, "machine": "", "metric": "ERRORS", "unit": "NUMBER", "values": [null, 3]}],
+         "traffic": [{"application": "shop", "count": 9, "errors": 3, "slowest": [],
+                      "failing": [{"name": "GET /<b>cart</b>", "count": 3, "errors": 3, "totalMs": 30, "longestMs": 20}]}],
+         "marks": [{"timeMs": %1$d, "kind": "RELEASE", "subject": "shop", "text": "7"}]}\
+        """
+                .formatted(fromMs);
+    }
+
+    @Override
     public List<String> applicationLog(String application, int lines) {
         return List.of("balancer-1 server-8080: <b>started</b>");
     }

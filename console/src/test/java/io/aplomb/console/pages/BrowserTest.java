@@ -36,6 +36,7 @@ class BrowserTest {
             List.of(
                     "platform",
                     "applications",
+                    "history",
                     "statistics",
                     "cache",
                     "incidents",
@@ -105,6 +106,29 @@ class BrowserTest {
         browser.press("Log out");
         browser.await("Token");
         assertThat(browser.text("body")).doesNotContain("balancer-1");
+    }
+
+    @Test
+    void nextUser_seesNothingOfTheFormerOne() throws IOException {
+        logIn(Role.ADMIN);
+        browser.go(address() + "#/configuration/balancer-1/haproxy.cfg");
+        browser.until("the text", () -> !browser.texts("textarea").isEmpty());
+        browser.run("window.formerUser = true");
+        browser.press("Log out");
+        browser.await("Token");
+
+        assertThat(browser.run("return String(window.formerUser)")).isEqualTo("undefined");
+    }
+
+    @Test
+    void history_showsPlotsPagesAndEvents_asText() throws IOException {
+        logIn(Role.VIEWER);
+        browser.go(address() + "#/history");
+        browser.await("shop got release 7.");
+        browser.until("the plot", () -> !browser.texts("aplomb-plot canvas").isEmpty());
+
+        assertThat(browser.text(".wide table")).contains("GET /<b>cart</b>");
+        assertThat(browser.problems()).isEmpty();
     }
 
     @Test

@@ -375,6 +375,17 @@ public final class AplombPlatform implements Platform {
     }
 
     @Override
+    public String history(long fromMs, long toMs, int points) throws IOException {
+        String node =
+                ApplicationQueries.node(snapshot())
+                        .orElseThrow(() -> new IOException("only a platform has a history"));
+        return nodeClient.call(
+                node,
+                ApplicationQueries.HISTORY,
+                new ApplicationQueries.Period(fromMs, toMs, points));
+    }
+
+    @Override
     public List<String> applicationLog(String application, int lines) throws IOException {
         return List.of(
                 nodeClient.call(

@@ -20,13 +20,20 @@ public final class ApplicationQueries {
     public static final Operation<LogRequest, String[]> LOG =
             new Operation<>("applications.log", LogRequest.class, String[].class);
 
+    /** The request for the history of the load, as the JSON of {@code aplomb history}. */
+    public static final Operation<Period, String> HISTORY =
+            new Operation<>("applications.history", Period.class, String.class);
+
+    /** The argument of {@link #HISTORY}, in milliseconds since the epoch. */
+    public record Period(long fromMs, long toMs, int points) {}
+
     /** The argument of {@link #LOG}. */
     public record LogRequest(String application, int lines) {}
 
     private ApplicationQueries() {}
 
     /** Returns the node to ask, by preference the local one. A witness has no configuration. */
-    static Optional<String> node(PlatformSnapshot snapshot) {
+    public static Optional<String> node(PlatformSnapshot snapshot) {
         return Optional.ofNullable(snapshot.cluster()).map(ClusterOverview::nodes).stream()
                 .flatMap(nodes -> nodes.stream().filter(each -> !each.witness()))
                 .sorted(

@@ -213,7 +213,7 @@ public final class ProcessTable {
         return ProcessStatus.parse(pid, text(pid, "stat"));
     }
 
-    private static String text(int pid, String file) throws IOException {
+    static String text(int pid, String file) throws IOException {
         byte[] bytes = Files.readAllBytes(PROC.resolve(Integer.toString(pid)).resolve(file));
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -14,9 +14,11 @@ import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.Environment;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.ServerProcesses;
+import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.file.AtomicFile;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
@@ -150,6 +152,13 @@ public final class Databases implements AutoCloseable {
     /** Returns the sets of a running node, for backups. */
     public DatabaseCatalog catalog(ClusterNode running) {
         return new SetCatalog(running, AgentPaths.of(running.self(), state), members::containsKey);
+    }
+
+    private long sizeBytes(String set) throws IOException, InterruptedException {
+        BackupEngine files = catalog(node()).open(set, List.of());
+        String directory = files.dataDirectory() + "/";
+        String line = SystemPrograms.run(files.account().commandPrefix(), "du", "-sB1", directory);
+        return Long.parseLong(line.split("\t", 2)[0]);
     }
 
     /** Returns whether a node has been {@linkplain #attach attached}. */
@@ -330,6 +339,8 @@ public final class Databases implements AutoCloseable {
         operations.on(
                 MemberClient.CERTIFICATE,
                 set -> new MemberClient.Certificate(server(set).presentedCertificate()));
+        operations.on(MemberClient.ACTIVITY, set -> server(set).activity());
+        operations.on(MemberClient.SIZE, this::sizeBytes);
         operations.on(MemberClient.WORKLOAD, set -> server(set).workload());
         ImportClient.addHandlers(operations, set -> server(set).importTarget());
         operations.on(

@@ -8,6 +8,7 @@ import io.aplomb.databases.model.OtherVersion;
 import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.model.ReplicaSet;
 import io.aplomb.databases.model.ReplicaSetCodec;
+import io.aplomb.databases.server.Activity;
 import io.aplomb.databases.server.HandOverCheck;
 import io.aplomb.databases.server.Inspection;
 import io.aplomb.databases.server.PasswordChange;
@@ -57,6 +58,10 @@ public record MemberClient(Transport transport, Transport pooled) {
             new Operation<>("databases.certificate", String.class, Certificate.class);
     static final Operation<String, Load> LOAD =
             new Operation<>("databases.load", String.class, Load.class);
+    static final Operation<String, Activity> ACTIVITY =
+            new Operation<>("databases.activity", String.class, Activity.class);
+    static final Operation<String, Long> SIZE =
+            new Operation<>("databases.size", String.class, Long.class);
     static final Operation<String, DatabaseWorkload> WORKLOAD =
             new Operation<>("databases.workload", String.class, DatabaseWorkload.class);
     static final Operation<AccessRequest, Access> CHECK_ACCESS =
@@ -228,6 +233,16 @@ public record MemberClient(Transport transport, Transport pooled) {
     /** Returns the statements and the waits for locks of a node's server. */
     public DatabaseWorkload workload(String node, String set) throws IOException {
         return transport.call(node, WORKLOAD, set);
+    }
+
+    /** Reads the counters of a node's server. */
+    public Activity activity(String node, String set) throws IOException {
+        return transport.call(node, ACTIVITY, set);
+    }
+
+    /** Measures the data directory of a node's server. */
+    public long sizeBytes(String node, String set) throws IOException {
+        return transport.call(node, SIZE, set);
     }
 
     /** Examines a node's installation for a set that need not exist yet. */

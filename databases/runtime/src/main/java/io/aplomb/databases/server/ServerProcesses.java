@@ -3,6 +3,7 @@ package io.aplomb.databases.server;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.ProcessMark;
 import io.aplomb.cluster.watchdog.StopStep;
+import io.aplomb.cluster.watchdog.TargetProcesses;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.ProcessKiller;
 import io.aplomb.host.process.SystemPrograms;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -271,6 +273,12 @@ public final class ServerProcesses {
 
     private String mark() {
         return ProcessMark.of(paths, "database " + name);
+    }
+
+    /** Returns the processes of the server that was last started or adopted for a set. */
+    public static Set<Integer> recorded(String name, AgentPaths paths) throws IOException {
+        Path file = new ServerProcesses(name, paths, () -> {}).pidFile();
+        return TargetProcesses.of(List.of(new StopStep.PidFile(file.toString())));
     }
 
     private Path pidFile() {

@@ -12,6 +12,9 @@ public final class LogFiles {
      */
     public static final String OUTPUT = "/srv/aplomb/logs";
 
+    /** The directory with the history of the load. */
+    public static final String HISTORY = "/srv/aplomb/history";
+
     /** The directory of the access log, which belongs to the balancer's account. */
     public static final String ACCESS_DIRECTORY = "/srv/aplomb/access-log";
 

@@ -17,7 +17,11 @@ import java.util.stream.Stream;
  * @param releases the applications that have a release command
  */
 public record RestorePlan(
-        RestoreScope scope, RestoreGoal goal, Gap gap, List<String> changedSecrets, List<String> releases) {
+        RestoreScope scope,
+        RestoreGoal goal,
+        Gap gap,
+        List<String> changedSecrets,
+        List<String> releases) {
     /** The name of the consequence that the backups do not reach the time. */
     public static final String EARLIER = "earlier";
 

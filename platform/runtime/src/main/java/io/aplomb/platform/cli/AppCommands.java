@@ -57,7 +57,7 @@ record AppCommands(
                 return new AppRun(cluster, environment)
                         .run(instances, command.operands().stream().skip(1).toList());
             }
-            case "logs" -> new AppLogs(cluster, out, err).print(name, command);
+            case "logs" -> new AppLogs(cluster, out, err).print(name, instances, command);
             case "jobs" -> jobs(cib, name);
             case "cancel" -> out.printf("No release command of %s is running.%n", name);
             case "releases" -> releases(cib, name, release(command));

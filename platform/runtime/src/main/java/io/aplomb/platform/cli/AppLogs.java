@@ -4,13 +4,11 @@ import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Cluster;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.node.LogLine;
 import io.aplomb.platform.node.LogQuery;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** One run of {@code aplomb app logs}. Not thread-safe. */
 final class AppLogs {
@@ -43,22 +42,77 @@ final class AppLogs {
         this.err = err;
     }
 
-    void print(String application, Arguments command) throws IOException, InterruptedException {
-        String source = command.value(AppSpec.SOURCE, "");
+    void print(String application, List<Instance> instances, Arguments command)
+            throws IOException, InterruptedException {
+        long nowMs = System.currentTimeMillis();
+        long sinceMs = PeriodOptions.timeMs(command, PeriodOptions.SINCE, nowMs).orElse(0);
+        long untilMs =
+                PeriodOptions.timeMs(command, PeriodOptions.UNTIL, nowMs).orElse(Long.MAX_VALUE);
+        PeriodOptions.requireOrder(sinceMs, untilMs);
+        String source = source(command);
+        LogQuery.Filter filter =
+                new LogQuery.Filter(
+                        TimeUnit.MILLISECONDS.toMicros(untilMs),
+                        command.value(AppSpec.TEXT, ""),
+                        status(command),
+                        slowerMs(command),
+                        command.has(AppSpec.CHECKS) || source.equals(LogQuery.ACCESS)
+                                ? ""
+                                : checkPath(instances));
+        long sinceUs = TimeUnit.MILLISECONDS.toMicros(sinceMs);
+        print(new LogQuery(application, source, sinceUs, lines(command), filter));
+        if (seenUs.isEmpty()) {
+            err.printf("The log of %s has no matching lines.%n", application);
+        }
+        // Without this limit, each round would search all days for a line that none has.
+        long followedUs = Math.max(sinceUs, TimeUnit.MILLISECONDS.toMicros(nowMs));
+        while (command.has(AppSpec.FOLLOW) && !out.checkError()) {
+            Thread.sleep(FOLLOW_PAUSE_MS);
+            print(new LogQuery(application, source, followedUs, LogQuery.MAX_LINES, filter));
+        }
+    }
+
+    private static String source(Arguments command) throws IOException {
+        boolean isOfRequests = command.has(AppSpec.STATUS) || command.has(AppSpec.SLOWER);
+        String source = command.value(AppSpec.SOURCE, isOfRequests ? LogQuery.ACCESS : "");
         if (!source.isEmpty() && !SOURCES.contains(source.split("-", 2)[0])) {
             throw new IOException(
                     "there is no source '%s'; %s"
                             .formatted(source, Suggestions.advice(source, SOURCES)));
+        } else if (isOfRequests && !source.equals(LogQuery.ACCESS)) {
+            throw new IOException(
+                    "only the source access has statuses and durations; remove --source");
         }
-        long sinceUs = sinceUs(command);
-        print(new LogQuery(application, source, sinceUs, lines(command)));
-        if (seenUs.isEmpty()) {
-            err.printf("The log of %s has no matching lines.%n", application);
+        return source;
+    }
+
+    private static String status(Arguments command) throws IOException {
+        String status = command.value(AppSpec.STATUS, "");
+        if (command.has(AppSpec.STATUS) && !status.matches("[1-5](?:[0-9]{2}|xx|XX)")) {
+            throw new IOException(
+                    "'%s' is not valid for --status; write 404, or 5xx".formatted(status));
         }
-        while (command.has(AppSpec.FOLLOW) && !out.checkError()) {
-            Thread.sleep(FOLLOW_PAUSE_MS);
-            print(new LogQuery(application, source, sinceUs, LogQuery.MAX_LINES));
+        return status.replaceAll("[xX]", "");
+    }
+
+    private static long slowerMs(Arguments command) throws IOException {
+        String text = command.value(AppSpec.SLOWER, "0s");
+        if (!text.matches("[0-9]{1,7}(?:\\.[0-9]{1,3})?m?s")) {
+            throw new IOException(
+                    "'%s' is not valid for --slower; write 500ms, or 2s".formatted(text));
         }
+        return Math.round(
+                Double.parseDouble(text.replaceAll("[ms]", ""))
+                        * (text.endsWith("ms") ? 1 : 1_000));
+    }
+
+    /** Visitors request the top page too, so its lines cannot be told from those of the checks. */
+    private static String checkPath(List<Instance> instances) {
+        return instances.stream()
+                .map(each -> Instance.target(each.health()))
+                .filter(path -> path.length() > 1)
+                .findFirst()
+                .orElse("");
     }
 
     private void print(LogQuery query) throws IOException {
@@ -83,12 +137,7 @@ final class AppLogs {
             if (machine.reachable()) {
                 return cluster.machine(name)
                         .applications()
-                        .logs(
-                                new LogQuery(
-                                        query.application(),
-                                        query.source(),
-                                        seenUs.getOrDefault(name, query.afterUs()),
-                                        query.lines()));
+                        .logs(query.after(seenUs.getOrDefault(name, query.afterUs())));
             }
         } catch (IOException failed) {
             problem = String.valueOf(failed.getMessage());
@@ -99,22 +148,8 @@ final class AppLogs {
         return List.of();
     }
 
-    private static long sinceUs(Arguments command) throws IOException {
-        if (!command.has(AppSpec.SINCE)) {
-            return 0;
-        }
-        String age = command.value(AppSpec.SINCE, "");
-        if (!age.matches("[0-9]{1,4}[smhd]")) {
-            throw new IOException(
-                    "'%s' is not valid for --since; write an age such as 10m".formatted(age));
-        }
-        return ChronoUnit.MICROS.between(
-                Instant.EPOCH,
-                Instant.now().minus(Duration.parse((age.endsWith("d") ? "P" : "PT") + age)));
-    }
-
     private static int lines(Arguments command) throws IOException {
-        int usual = command.has(AppSpec.SINCE) ? LogQuery.MAX_LINES : DEFAULT_LINES;
+        int usual = command.has(PeriodOptions.SINCE) ? LogQuery.MAX_LINES : DEFAULT_LINES;
         String count = command.value(AppSpec.LINES, Integer.toString(usual));
         if (!count.matches("[1-9][0-9]{0,4}") || Integer.parseInt(count) > LogQuery.MAX_LINES) {
             throw new IOException(

@@ -79,6 +79,11 @@ public record PlatformCommands(
                 case "machine" -> apply(source(command), command, Set.copyOf(command.operands()));
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
+                case "history" -> {
+                    requireDaemon(environment);
+                    new HistoryCommand(cluster(), out).run(command);
+                    yield OK;
+                }
                 case "restore" -> {
                     new RestoreCommand(environment, out).run(command);
                     yield OK;

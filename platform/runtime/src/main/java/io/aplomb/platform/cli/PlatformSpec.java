@@ -26,6 +26,7 @@ public final class PlatformSpec {
                     "app",
                     "machine",
                     "maintain",
+                    "history",
                     "restore",
                     "rebuild");
 

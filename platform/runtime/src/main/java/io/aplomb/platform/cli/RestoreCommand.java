@@ -93,7 +93,8 @@ record RestoreCommand(Map<String, String> environment, PrintStream out) {
                                         "%s; it is now %s"
                                                 .formatted(
                                                         JobReport.TIME_FORM,
-                                                        JobReport.time(System.currentTimeMillis()))));
+                                                        JobReport.time(
+                                                                System.currentTimeMillis()))));
         if (timeMs > System.currentTimeMillis()) {
             throw new IOException(
                     "%s is in the future; it is %s"

@@ -1,91 +1,164 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.host.account.SystemAccount;
-import io.aplomb.host.file.PinnedFile;
-import io.aplomb.platform.compile.LogFiles;
-import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.SequenceInputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The reader of the balancer's circular log file, and of the file that its previous process has
- * left.
+ * The requests that this machine's balancer has served. The balancer writes a circular file and
+ * never waits. This class copies the lines from there, and from the file that its previous process
+ * has left. Thread-safe.
  */
-record AccessLog(Path file) {
-    /** The NUL that follows the newest line keeps the remainder of the oldest from matching. */
-    private static final Pattern LINE = Pattern.compile("([0-9]{16}) (([a-z0-9-]+)[./].*)");
+final class AccessLog implements Closeable {
+    /** The name of its file, and of its log in the archive. */
+    private static final String NAME = "requests";
+
+    private static final long MAX_BYTES = 4 << 20;
 
     /** The backends of the requests whose application the entry does not know. */
-    private static final Set<String> SHARED = Set.of("entry", "cache");
+    private static final List<String> SHARED = List.of("entry", "cache");
 
-    List<LogLine> read(LogQuery query) throws IOException {
+    private final Path ring;
+    private final Path current;
+    private final LogArchive archive;
+    private final Logs.Listener listener;
+
+    /** The readers, by the identities of their files. */
+    private final Map<Object, RingReader> readers = new LinkedHashMap<>();
+
+    /** The time of the last line that an earlier daemon has copied; -1 before the first copy. */
+    private long resumedUs = -1;
+
+    /** The time of the first line in the current file. */
+    private long firstUs = Long.MAX_VALUE;
+
+    AccessLog(Path ring, Path directory, LogArchive archive, Logs.Listener listener) {
+        this.ring = ring;
+        this.current = directory.resolve(NAME);
+        this.archive = archive;
+        this.listener = listener;
+    }
+
+    /** Copies the new lines, and returns their number. */
+    synchronized int follow(long nowUs) throws IOException {
+        if (resumedUs < 0) {
+            resume();
+        }
         List<LogLine> lines = new ArrayList<>();
-        for (Path each : List.of(Path.of(file + ".bak"), file)) {
-            for (Iterator<String> all = lines(each, query.afterUs()).iterator(); all.hasNext(); ) {
-                Matcher line = LINE.matcher(all.next());
-                if (line.matches()
-                        && (line.group(3).equals(query.application())
-                                || SHARED.contains(line.group(3)))) {
-                    lines.add(
-                            new LogLine(
-                                    Long.parseLong(line.group(1)), LogQuery.ACCESS, line.group(2)));
-                }
-                if (lines.size() > 2 * query.lines()) {
-                    lines = query.newest(lines);
-                }
+        Set<Object> present = new HashSet<>();
+        for (Path file : List.of(Path.of(ring + ".bak"), ring)) {
+            Object key = identity(file).orElse(null);
+            if (key != null && present.add(key) && !readers.containsKey(key)) {
+                readers.put(key, new RingReader(file, resumedUs));
             }
         }
-        return query.newest(lines);
+        for (Map.Entry<Object, RingReader> each : List.copyOf(readers.entrySet())) {
+            RingReader reader = each.getValue();
+            lines.addAll(reader.next());
+            if (reader.takeOverrun()) {
+                listener.missedRequests();
+            }
+            if (!present.contains(each.getKey())) {
+                readers.remove(each.getKey());
+                reader.close();
+            }
+        }
+        lines.forEach(listener::request);
+        store(lines, nowUs);
+        return lines.size();
     }
 
-    private static Stream<String> lines(Path path, long afterUs) throws IOException {
-        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            return Stream.empty();
-        }
-        try (FileChannel channel = SystemAccount.controlling(path).call(() -> open(path))) {
-            byte[] bytes = new byte[(int) Math.min(channel.size(), LogFiles.ACCESS_BYTES)];
-            int size = Channels.newInputStream(channel).readNBytes(bytes, 0, bytes.length);
-            int oldest = IntStream.range(0, size).filter(i -> bytes[i] == 0).findFirst().orElse(0);
-            InputStream ordered =
-                    new SequenceInputStream(
-                            new ByteArrayInputStream(bytes, oldest, size - oldest),
-                            new ByteArrayInputStream(bytes, 0, oldest));
-            String after = "%016d".formatted(afterUs);
-            return new BufferedReader(new InputStreamReader(ordered, StandardCharsets.UTF_8))
-                    .lines()
-                    // Until the file is full, nothing lies between the NUL and the first line.
-                    .map(line ->
-                            size < LogFiles.ACCESS_BYTES && line.startsWith("\0")
-                                    ? line.substring(1)
-                                    : line)
-                    .filter(line -> line.compareTo(after) > 0);
+    private static Optional<Object> identity(Path file) throws IOException {
+        try {
+            return Optional.ofNullable(
+                    Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                            .fileKey());
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
         }
     }
 
-    /** The balancer's account could put a FIFO there, whose opening would block. */
-    private static FileChannel open(Path name) throws IOException {
-        try (PinnedFile pinned = PinnedFile.of(name)) {
-            if (!Files.isRegularFile(pinned.path())) {
-                throw new IOException(name + " is not a regular file");
-            }
-            return FileChannel.open(pinned.path());
+    private void resume() throws IOException {
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        readCurrent(line -> times.accept(line.timeUs()));
+        firstUs = times.getMin();
+        segments().forEach(each -> times.accept(each.lastUs()));
+        resumedUs = Math.max(0, times.getMax());
+    }
+
+    private void store(List<LogLine> lines, long nowUs) throws IOException {
+        if (!lines.isEmpty()) {
+            firstUs = Math.min(firstUs, lines.getFirst().timeUs());
+            Files.writeString(
+                    current,
+                    lines.stream().map(LogLine::stored).collect(Collectors.joining()),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         }
+        if (firstUs < nowUs - LogArchive.MAX_WAIT_US
+                || (!lines.isEmpty() && Files.size(current) > MAX_BYTES)) {
+            try {
+                archive.add(NAME, this::readCurrent);
+            } finally {
+                firstUs = Long.MAX_VALUE;
+                Files.deleteIfExists(current);
+            }
+        }
+    }
+
+    private void readCurrent(LogArchive.Sink sink) throws IOException {
+        if (Files.exists(current)) {
+            try (InputStream in = Files.newInputStream(current)) {
+                LogArchive.readLines(in, LogQuery.ACCESS, sink);
+            }
+        }
+    }
+
+    private List<LogArchive.Segment> segments() throws IOException {
+        return archive.segments().stream().filter(each -> each.log().equals(NAME)).toList();
+    }
+
+    /** Returns the lines of a query that have been copied. */
+    List<LogLine> read(LogQuery query) throws IOException {
+        List<String> prefixes =
+                Stream.concat(Stream.of(query.application()), SHARED.stream())
+                        .flatMap(backend -> Stream.of(backend + "/", backend + "."))
+                        .toList();
+        NewestLines found =
+                new NewestLines(query, text -> prefixes.stream().anyMatch(text::startsWith));
+        List<LogArchive.Segment> older;
+        synchronized (this) {
+            readCurrent(found::add);
+            older = segments();
+        }
+        for (LogArchive.Segment each : older) {
+            each.read(LogQuery.ACCESS, found);
+        }
+        return found.result();
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        for (RingReader each : readers.values()) {
+            each.close();
+        }
+        readers.clear();
+        resumedUs = -1;
     }
 }

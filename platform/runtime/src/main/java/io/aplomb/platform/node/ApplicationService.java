@@ -19,7 +19,6 @@ import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
-import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.job.JobState;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.plan.History;
@@ -30,14 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The service that runs the applications' tasks and jobs, and keeps their logs. Thread-safe. */
+/** The service that runs the applications' tasks and jobs. Thread-safe. */
 public final class ApplicationService implements DaemonService {
     static final ValueType<History> HISTORY =
             ValueType.of("releases", History::encode, History::decode);
     static final String HISTORY_NAME = "history";
 
     private volatile Runnable resumption = () -> {};
-    private final OutputLogs output = new OutputLogs(Path.of(LogFiles.OUTPUT));
     private final JobAgent jobs = new JobAgent();
 
     @Override
@@ -77,7 +75,6 @@ public final class ApplicationService implements DaemonService {
                                 name ->
                                         new ApplicationClient.Texts(
                                                 files(ResourceStates.latest(store.node()), name)))
-                        .on(ApplicationClient.LOGS, query -> logs(query).toArray(LogLine[]::new))
                         .on(
                                 ApplicationClient.SECRET,
                                 name -> secrets.value(requireUsed(store.node().state(), name)))
@@ -120,12 +117,6 @@ public final class ApplicationService implements DaemonService {
         return texts;
     }
 
-    private List<LogLine> logs(LogQuery query) throws IOException {
-        return query.source().equals(LogQuery.ACCESS)
-                ? new AccessLog(Path.of(LogFiles.ACCESS)).read(query)
-                : output.read(query);
-    }
-
     /** The service reveals only what root could also read in the environment of an instance. */
     private static String requireUsed(ClusterState state, String secret) throws IOException {
         if (FormerSecrets.users(state.configuration(), secret).isEmpty()
@@ -146,12 +137,6 @@ public final class ApplicationService implements DaemonService {
     @Override
     public void nodeStarted(ClusterNode node, DaemonContext daemon) {
         jobs.attach(node);
-        var _ =
-                node.subscribeState(state -> {
-                    if (JournalStore.exists(state)) {
-                        output.start();
-                    }
-                });
     }
 
     @Override
@@ -163,6 +148,5 @@ public final class ApplicationService implements DaemonService {
     @Override
     public void close() {
         jobs.close();
-        output.close();
     }
 }

@@ -5,6 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -19,6 +20,28 @@ public record LogLine(long timeUs, String source, String text) {
                     .withZone(ZoneOffset.UTC);
     private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
+
+    /** The digits of a time in the files that have one on each line. */
+    private static final int TIME_CHARS = 16;
+
+    /** Reads a line that begins with its time, or returns empty if it does not. */
+    static Optional<LogLine> parse(String source, String stored) {
+        if (stored.length() <= TIME_CHARS || stored.charAt(TIME_CHARS) != ' ') {
+            return Optional.empty();
+        }
+        try {
+            long timeUs = Long.parseLong(stored, 0, TIME_CHARS, 10);
+            return Optional.of(new LogLine(timeUs, source, stored.substring(TIME_CHARS + 1)));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the form that {@link #parse} reads, with its newline. */
+    String stored() {
+        String time = Long.toString(timeUs);
+        return "0".repeat(Math.max(0, TIME_CHARS - time.length())) + time + " " + text + "\n";
+    }
 
     /** Returns the {@link #printable} text after its time, its machine and its source. */
     public String labeled(String machine) {

@@ -1,8 +1,9 @@
 package io.aplomb.platform.node;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
+import io.aplomb.platform.usage.LoggedRequest;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * A request for the newest lines of an application on one machine.
@@ -11,7 +12,7 @@ import java.util.List;
  * @param afterUs only later lines are wanted
  * @param lines their greatest number
  */
-public record LogQuery(String application, String source, long afterUs, int lines) {
+public record LogQuery(String application, String source, long afterUs, int lines, Filter filter) {
     /** The source that has the balancers' requests. */
     public static final String ACCESS = "access";
 
@@ -21,17 +22,55 @@ public record LogQuery(String application, String source, long afterUs, int line
     /** The size of a response. The daemon's heap holds several copies of it. */
     static final int MAX_BYTES = 1 << 20;
 
-    /** Returns those of some lines that the response has, in the order of their times. */
-    List<LogLine> newest(List<LogLine> candidates) {
-        List<LogLine> sorted =
-                candidates.stream()
-                        .filter(each -> each.timeUs() > afterUs)
-                        .sorted(Comparator.comparingLong(LogLine::timeUs))
-                        .toList();
-        int from = sorted.size();
-        for (long size = 0; from > 0 && sorted.size() - from < lines && size < MAX_BYTES; from--) {
-            size += sorted.get(from - 1).text().length();
+    /**
+     * The further conditions of a line.
+     *
+     * @param untilUs no later line is wanted
+     * @param text a part of the line, in any case
+     * @param status the first digits of the status of a request
+     * @param minMs the least duration of a request
+     * @param checkPath the path of the health check, whose successes are left out; or empty
+     */
+    public record Filter(long untilUs, String text, String status, long minMs, String checkPath) {
+        /** The filter that accepts every line. */
+        public static final Filter NONE = new Filter(Long.MAX_VALUE, "", "", 0, "");
+
+        /** Returns the test of a line's text. */
+        Predicate<String> compile() {
+            Predicate<String> test = _ -> true;
+            if (!text.isEmpty()) {
+                int flags = Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
+                test = test.and(Pattern.compile(text, flags).asPredicate());
+            }
+            if (!status.isEmpty() || minMs > 0) {
+                test = test.and(line -> LoggedRequest.parse(line).filter(this::has).isPresent());
+            }
+            if (!checkPath.isEmpty()) {
+                String success = "GET " + Pattern.quote(checkPath) + "(?: HTTP/1\\.1)?\"? 200\\b";
+                Predicate<String> isCheck = Pattern.compile(success).asPredicate();
+                test = test.and(line -> !isCheck.test(LogLine.printable(line)));
+            }
+            return test;
         }
-        return new ArrayList<>(sorted.subList(from, sorted.size()));
+
+        private boolean has(LoggedRequest request) {
+            return Integer.toString(request.status()).startsWith(status)
+                    && request.durationMs() >= minMs;
+        }
+    }
+
+    /** A command of the previous release sends no filter. */
+    public LogQuery {
+        filter = Objects.requireNonNullElse(filter, Filter.NONE);
+    }
+
+    /** Asks for lines without a filter. */
+    public LogQuery(String application, String source, long afterUs, int lines) {
+        this(application, source, afterUs, lines, Filter.NONE);
+    }
+
+    /** Returns the query for the lines after another time. */
+    public LogQuery after(long timeUs) {
+        return new LogQuery(application, source, timeUs, lines, filter);
     }
 }

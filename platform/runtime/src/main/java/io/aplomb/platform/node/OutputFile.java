@@ -1,19 +1,18 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.process.SystemPrograms;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Function;
 
 /**
  * A file to which a program appends its output, with an index that gives each line a time. An entry
- * of the index has a time in microseconds and the size that the file had then. Not thread-safe.
+ * of the index has a time in microseconds and the size that the file had then. A first entry with
+ * the time 0 covers the bytes that are in the {@link LogArchive}. Not thread-safe.
  */
 record OutputFile(Path path) {
     /**
@@ -27,25 +26,81 @@ record OutputFile(Path path) {
     /** An unfinished line of this size is treated as complete. */
     private static final int MAX_LINE_BYTES = 8 << 10;
 
+    /** A program that writes faster than its lines are compressed must not fill the disk. */
+    private static final long MAX_ARCHIVED_BYTES = 32 * MAX_BYTES;
+
+    /** A longer line is read as several. */
+    private static final int PIECE_BYTES = 1 << 18;
+
     private Path index() {
         return Path.of(path + ".times");
     }
 
-    OutputFile previous() {
-        return new OutputFile(Path.of(path + ".1"));
-    }
-
-    /** Gives the new lines a time, and rotates the file if it is full. */
-    void update(long nowUs) throws IOException {
+    /** Gives the new lines a time, and moves the lines to the archive if they are many or old. */
+    void update(long nowUs, LogArchive archive) throws IOException, InterruptedException {
+        archiveRenamed(nowUs, archive);
         try (RandomAccessFile log = new RandomAccessFile(path.toFile(), "rw");
                 RandomAccessFile index = new RandomAccessFile(index().toFile(), "rw")) {
-            try {
-                stamp(log, index, nowUs);
-            } finally {
-                if (log.length() > MAX_BYTES || index.length() > MAX_INDEX_BYTES) {
-                    rotate(log, index, nowUs);
+            stamp(log, index, nowUs);
+            long count = index.length() / ENTRY_BYTES;
+            long first = count > 0 && time(index, 0) == 0 ? 1 : 0;
+            if (first < count
+                    && (end(index, count - 1) - end(index, first - 1) > MAX_BYTES
+                            || index.length() > MAX_INDEX_BYTES
+                            || time(index, first) < nowUs - LogArchive.MAX_WAIT_US)) {
+                try {
+                    archive.add(name(), sink -> forEach(log, index, sink));
+                } finally {
+                    // That also happens if the disk has no room for the copy.
+                    long left = removeStart(end(index, count - 1));
+                    index.setLength(0);
+                    index.write(entry(0, left));
                 }
             }
+        }
+    }
+
+    /** Returns the name of its log in the archive. */
+    private String name() {
+        return String.valueOf(path.getFileName());
+    }
+
+    /** The agent renames a large file before a start, and earlier releases kept one so. */
+    private void archiveRenamed(long nowUs, LogArchive archive) throws IOException {
+        OutputFile renamed = new OutputFile(Path.of(path + ".1"));
+        if (!Files.exists(renamed.path)) {
+            return;
+        } else if (!Files.exists(renamed.index()) && Files.exists(index())) {
+            Files.move(index(), renamed.index());
+        }
+        try (RandomAccessFile log = new RandomAccessFile(renamed.path.toFile(), "r");
+                RandomAccessFile index = new RandomAccessFile(renamed.index().toFile(), "rw")) {
+            stamp(log, index, nowUs - 1);
+            archive.add(name(), sink -> forEach(log, index, sink));
+        } finally {
+            Files.delete(renamed.path);
+            Files.deleteIfExists(renamed.index());
+        }
+    }
+
+    /**
+     * Frees the first bytes of the file, and returns how many of them it still has. The program
+     * goes on appending, so emptying the file could lose a line. ext4 and XFS can remove whole
+     * blocks before the end, and other file systems get a hole (fallocate(2)).
+     */
+    private long removeStart(long bytes) throws IOException, InterruptedException {
+        long blockBytes = Files.getFileStore(path).getBlockSize();
+        long removed = (bytes - 1) / blockBytes * blockBytes;
+        if (removed <= 0) {
+            return bytes;
+        }
+        String length = "--length=" + removed;
+        try {
+            SystemPrograms.run("fallocate", "--collapse-range", length, "--", path.toString());
+            return bytes - removed;
+        } catch (IOException _) {
+            SystemPrograms.run("fallocate", "--punch-hole", length, "--", path.toString());
+            return bytes;
         }
     }
 
@@ -69,67 +124,74 @@ record OutputFile(Path path) {
         }
     }
 
-    /**
-     * Copies the file and empties it, because the program keeps it open. It is emptied even if the
-     * disk has no room for the copy.
-     */
-    private void rotate(RandomAccessFile log, RandomAccessFile index, long nowUs)
+    private static void forEach(RandomAccessFile log, RandomAccessFile index, LogArchive.Sink sink)
             throws IOException {
-        long skipped = Math.max(0, log.length() - 2 * MAX_BYTES);
-        byte[] entries = skipped > 0 ? new byte[0] : bytes(index, 0, index.length());
-        long copied = 0;
-        try (FileChannel copy =
-                FileChannel.open(
-                        previous().path,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING)) {
-            // Repeats for what the program has written meanwhile.
-            for (long more = 1; more > 0; copied += more) {
-                more = log.getChannel().transferTo(skipped + copied, 2 * MAX_BYTES - copied, copy);
+        long first = log.length() - MAX_ARCHIVED_BYTES;
+        for (long i = 0; i < index.length() / ENTRY_BYTES; i++) {
+            long timeUs = time(index, i);
+            long from = end(index, i - 1);
+            if (timeUs != 0 && from < first && first <= end(index, i)) {
+                sink.add(
+                        new LogLine(
+                                timeUs,
+                                "",
+                                "(Aplomb has dropped some earlier lines, which came too fast)"));
             }
-            log.setLength(0);
-        } catch (IOException full) {
-            log.setLength(0);
-            throw full;
-        } finally {
-            index.setLength(0);
+            if (timeUs != 0) {
+                readLines(
+                        log,
+                        Math.max(from, first),
+                        end(index, i),
+                        text -> new LogLine(timeUs, "", text),
+                        sink);
+            }
         }
-        Files.write(previous().index(), entries);
-        Files.write(previous().index(), entry(nowUs, copied), StandardOpenOption.APPEND);
     }
 
-    /** Returns the newest lines that a query asks for, the oldest first. */
-    List<LogLine> read(String source, LogQuery query) throws IOException {
+    /** Adds the lines that are not in the archive yet. */
+    void read(String source, NewestLines found) throws IOException {
         if (!Files.exists(path) || !Files.exists(index())) {
-            return List.of();
+            return;
         }
-        List<LogLine> found = new ArrayList<>();
         try (RandomAccessFile log = new RandomAccessFile(path.toFile(), "r");
                 RandomAccessFile index = new RandomAccessFile(index().toFile(), "r")) {
-            long first = log.length() - LogQuery.MAX_BYTES;
-            for (long i = index.length() / ENTRY_BYTES - 1;
-                    i >= 0 && found.size() < query.lines();
-                    i--) {
-                long timeUs = number(index, i * ENTRY_BYTES);
-                long end = Math.min(end(index, i), log.length());
-                if (timeUs <= query.afterUs() || end <= first) {
-                    break;
+            for (long i = index.length() / ENTRY_BYTES - 1; i >= 0; i--) {
+                long timeUs = time(index, i);
+                if (timeUs == 0 || !found.reaches(timeUs)) {
+                    return;
                 }
-                String text =
-                        new String(
-                                bytes(log, Math.clamp(end(index, i - 1), first, end), end),
-                                StandardCharsets.UTF_8);
-                long surplus = Math.max(0, text.lines().count() - query.lines());
-                found.addAll(
-                        text.lines()
-                                .skip(surplus)
-                                .map(line -> new LogLine(timeUs, source, line))
-                                .toList()
-                                .reversed());
+                readLines(
+                        log,
+                        end(index, i - 1),
+                        end(index, i),
+                        text -> new LogLine(timeUs, source, text),
+                        found::add);
             }
         }
-        return found.reversed();
+    }
+
+    private static void readLines(
+            RandomAccessFile log,
+            long from,
+            long to,
+            Function<String, LogLine> line,
+            LogArchive.Sink sink)
+            throws IOException {
+        long end = Math.min(to, log.length());
+        for (long next = from; next < end; ) {
+            byte[] piece = bytes(log, next, Math.min(end, next + PIECE_BYTES));
+            int complete = new String(piece, StandardCharsets.ISO_8859_1).lastIndexOf('\n') + 1;
+            int length = complete > 0 ? complete : piece.length;
+            for (String text :
+                    new String(piece, 0, length, StandardCharsets.UTF_8).lines().toList()) {
+                sink.add(line.apply(text));
+            }
+            next += length;
+        }
+    }
+
+    private static long time(RandomAccessFile index, long entry) throws IOException {
+        return number(index, entry * ENTRY_BYTES);
     }
 
     private static byte[] entry(long timeUs, long end) {

@@ -6,8 +6,6 @@ import io.aplomb.linux.Poller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,13 +29,15 @@ final class OutputLogs implements AutoCloseable {
     private static final long PAUSE_MS = 100;
 
     private final Path directory;
+    private final LogArchive archive;
     private final Loop loop =
             new Loop("application-logs", this::watch, () -> PAUSE_MS).onPlatformThread();
     private final AtomicBoolean started = new AtomicBoolean();
     private @Nullable Poller poller;
     private long lastUs;
 
-    OutputLogs(Path directory) {
+    OutputLogs(Path directory, LogArchive archive) {
+        this.archive = archive;
         this.directory = directory;
     }
 
@@ -50,14 +50,13 @@ final class OutputLogs implements AutoCloseable {
 
     /** Returns only if the directory is removed, or the kernel has dropped events. */
     private void watch() throws IOException, InterruptedException {
-        LocalSystem.own(directory, List.of("root"));
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        Logs.createDirectory(directory);
         try (Poller own = Poller.open();
                 DirectoryEvents events = DirectoryEvents.open()) {
             try {
                 use(own);
                 int _ = events.watchWrites(directory.toString());
-                update(names(""));
+                updateAll();
                 while (!loop.isStopped() && updateWritten(events)) {
                     Thread.sleep(PAUSE_MS);
                     var _ = own.await(List.of(events.fd()), -1);
@@ -68,7 +67,7 @@ final class OutputLogs implements AutoCloseable {
         }
     }
 
-    private boolean updateWritten(DirectoryEvents events) throws IOException {
+    private boolean updateWritten(DirectoryEvents events) throws IOException, InterruptedException {
         Set<String> written = new TreeSet<>();
         for (DirectoryEvents.Event event : events.take()) {
             if (!(event instanceof DirectoryEvents.Event.Changed changed)) {
@@ -85,11 +84,11 @@ final class OutputLogs implements AutoCloseable {
     }
 
     /** A failure for one file, as on a full disk, must not keep the others from being rotated. */
-    private synchronized void update(List<String> names) {
+    private synchronized void update(List<String> names) throws InterruptedException {
         lastUs = Math.max(lastUs + 1, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
         for (String name : names) {
             try {
-                new OutputFile(directory.resolve(name)).update(lastUs);
+                new OutputFile(directory.resolve(name)).update(lastUs, archive);
             } catch (IOException failed) {
                 LOG.debug("cannot update {}: {}", name, failed.getMessage());
             }
@@ -108,21 +107,34 @@ final class OutputLogs implements AutoCloseable {
         }
     }
 
+    /** Also archives the old lines of programs that have stopped writing. */
+    void updateAll() throws IOException, InterruptedException {
+        update(names(""));
+    }
+
     /** Returns the lines of a query. Lines that are written afterwards get later times. */
-    synchronized List<LogLine> read(LogQuery query) throws IOException {
-        List<String> names = names(query.application() + "." + query.source());
-        update(names);
-        List<LogLine> lines = new ArrayList<>();
-        for (String name : names) {
-            String source =
-                    name.substring(
-                            query.application().length() + 1, name.length() - SUFFIX.length());
-            OutputFile file = new OutputFile(directory.resolve(name));
-            lines.addAll(file.previous().read(source, query));
-            lines.addAll(file.read(source, query));
-            lines = query.newest(lines);
+    List<LogLine> read(LogQuery query) throws IOException, InterruptedException {
+        String prefix = query.application() + "." + query.source();
+        NewestLines found = new NewestLines(query, _ -> true);
+        List<LogArchive.Segment> older;
+        synchronized (this) {
+            List<String> names = names(prefix);
+            update(names);
+            for (String name : names) {
+                new OutputFile(directory.resolve(name)).read(source(name), found);
+            }
+            older = archive.segments();
         }
-        return lines;
+        for (LogArchive.Segment each : older) {
+            if (each.log().startsWith(prefix) && each.log().endsWith(SUFFIX)) {
+                each.read(source(each.log()), found);
+            }
+        }
+        return found.result();
+    }
+
+    private static String source(String name) {
+        return name.substring(name.indexOf('.') + 1, name.length() - SUFFIX.length());
     }
 
     @Override

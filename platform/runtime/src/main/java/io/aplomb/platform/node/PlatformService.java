@@ -133,6 +133,11 @@ public final class PlatformService implements DaemonService {
         return JournalStore.exists(state);
     }
 
+    /** Returns whether the first {@code apply} has begun. */
+    public static boolean hasBegun(ClusterState state) {
+        return JournalStore.exists(state);
+    }
+
     private static MachineClient.Problem checkAddress(String text)
             throws IOException, InterruptedException {
         IpAddress address = IpAddress.parse(text);

@@ -106,7 +106,8 @@ public final class AlarmService implements DaemonService {
         }
     }
 
-    static Alarms read(ClusterState state) {
+    /** Returns the alarms that a state has. */
+    public static Alarms read(ClusterState state) {
         return TYPE.read(state, NAME).orElse(Alarms.NONE);
     }
 

@@ -63,7 +63,7 @@ public final class MaintenanceService implements DaemonService {
     }
 
     /** Returns the machine whose turn it is, if a maintenance is in progress. */
-    static Optional<String> machine(ClusterState state) {
+    public static Optional<String> machine(ClusterState state) {
         return TYPE.read(state, NAME).filter(Maintenance::isActive).map(Maintenance::machine);
     }
 

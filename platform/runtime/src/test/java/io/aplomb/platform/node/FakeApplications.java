@@ -80,7 +80,13 @@ public final class FakeApplications {
                                 new ApplicationClient.Home(
                                         Optional.ofNullable(openHomes.get(machine.name()))))
                 .on(ApplicationClient.STATUS, task -> status(machine, task))
-                .on(ApplicationClient.LOGS, query -> query.newest(output).toArray(LogLine[]::new))
+                .on(
+                        ApplicationClient.LOGS,
+                        query -> {
+                            NewestLines found = new NewestLines(query, _ -> true);
+                            output.forEach(found::add);
+                            return found.result().toArray(LogLine[]::new);
+                        })
                 .on(
                         ApplicationClient.FILES,
                         name -> new ApplicationClient.Texts(machine.files(name)))

@@ -4,20 +4,58 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.compile.LogFiles;
-import io.aplomb.testkit.Polling;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogsTest {
     private static final LogQuery ALL = new LogQuery("web", "", 0, 100);
     @TempDir private Path directory;
+
+    private final List<Long> heardUs = new ArrayList<>();
+    private int overruns;
+
+    private LogArchive archive() {
+        return new LogArchive(directory.resolve("archive"));
+    }
+
+    private AccessLog accessLog(Path ring) throws IOException {
+        Logs.Listener listener =
+                new Logs.Listener() {
+                    @Override
+                    public void request(LogLine line) {
+                        heardUs.add(line.timeUs());
+                    }
+
+                    @Override
+                    public void missedRequests() {
+                        overruns++;
+                    }
+                };
+        return new AccessLog(
+                ring, Files.createDirectories(directory.resolve("copy")), archive(), listener);
+    }
+
+    private List<LogLine> requests(Path ring) throws IOException {
+        try (AccessLog log = accessLog(ring)) {
+            int _ = log.follow(0);
+            return log.read(ALL);
+        }
+    }
 
     private Path append(String name, String text) throws IOException {
         return Files.writeString(
@@ -28,8 +66,8 @@ class LogsTest {
     }
 
     @Test
-    void lines_areMergedByTime_andAppearOnceWhenComplete() throws IOException {
-        try (OutputLogs logs = new OutputLogs(directory)) {
+    void lines_areMergedByTime_andAppearOnceWhenComplete() throws Exception {
+        try (OutputLogs logs = new OutputLogs(directory, archive())) {
             append("web.server.log", "one\nthr");
             append("web2.server.log", "other\n");
             long seenUs = logs.read(ALL).getLast().timeUs();
@@ -44,23 +82,131 @@ class LogsTest {
     }
 
     @Test
-    void fullFile_isRotated_andItsLinesStayReadable() throws Exception {
-        try (OutputLogs logs = new OutputLogs(directory)) {
+    void rotation_losesNoLine_whileTheProgramWrites() throws Exception {
+        int count = 30_000;
+        try (OutputLogs logs = new OutputLogs(directory, archive());
+                var out = new FileOutputStream(append("web.server.log", "").toFile(), true)) {
             logs.start();
-            for (String last : List.of("first", "second")) {
-                Path log = append("web.server.log", "");
-                try (var out = new FileOutputStream(log.toFile(), true)) {
-                    out.write(
-                            ("1234567\n".repeat((int) OutputFile.MAX_BYTES / 8) + last + "\n")
-                                    .getBytes(StandardCharsets.UTF_8));
-                }
-                Polling.await("the rotation", () -> log.toFile().length() == 0, () -> "");
-                assertThat(logs.read(ALL))
-                        .map(LogLine::text)
-                        .hasSize(100)
-                        .endsWith("1234567", last);
+            for (int i = 0; i < count || archive().segments().size() < 2; i++) {
+                out.write((i + " " + "x".repeat(999) + "\n").getBytes(StandardCharsets.UTF_8));
+                LockSupport.parkNanos(1);
             }
+            out.write("end\n".getBytes(StandardCharsets.UTF_8));
+            assertThat(logs.read(ALL))
+                    .hasSize(100)
+                    .last()
+                    .extracting(LogLine::text)
+                    .isEqualTo("end");
         }
+        List<Integer> numbers = new ArrayList<>();
+        Predicate<String> collect =
+                text -> !text.equals("end") && !numbers.add(Integer.parseInt(text.split(" ")[0]));
+        NewestLines found = new NewestLines(ALL, collect);
+        new OutputFile(directory.resolve("web.server.log")).read("", found);
+        for (LogArchive.Segment each : archive().segments()) {
+            each.read("", found);
+        }
+
+        assertThat(numbers.stream().sorted().toList())
+                .hasSizeGreaterThanOrEqualTo(count)
+                .isEqualTo(IntStream.range(0, numbers.size()).boxed().toList());
+    }
+
+    @Test
+    void lines_stayFourteenDays_alsoThoseOfARenamedFile() throws Exception {
+        long dayUs = LogArchive.MAX_WAIT_US;
+        OutputFile file = new OutputFile(append("web.server.log", "first\nsec"));
+        file.update(dayUs, archive());
+        append("web.server.log", "ond\n");
+        file.update(3 * dayUs, archive());
+        append("web.server.log", "third\n");
+        Files.move(file.path(), directory.resolve("web.server.log.1"));
+        append("web.server.log", "fourth\n");
+        file.update(10 * dayUs, archive());
+
+        try (OutputLogs logs = new OutputLogs(directory, archive())) {
+            NewestLines early = new NewestLines(ALL, _ -> true);
+            archive().segments().getLast().read("", early);
+            assertThat(early.result()).map(LogLine::text).containsExactly("first", "second");
+            archive().expire(18 * dayUs);
+            assertThat(logs.read(ALL)).map(LogLine::text).containsExactly("third", "fourth");
+        }
+    }
+
+    @Test
+    void fullArchive_givesUpTheOldestLinesOfTheLargestLog() throws IOException {
+        archive().add("quiet", sink -> sink.add(new LogLine(1, "", "rare")));
+        for (long timeUs = 2; timeUs < 6; timeUs++) {
+            LogLine line = new LogLine(timeUs, "", "noise");
+            archive().add("noisy", sink -> sink.add(line));
+        }
+
+        archive().expire(6, 5 * Files.size(archive().segments().getFirst().path()) / 2);
+
+        assertThat(archive().segments()).map(LogArchive.Segment::lastUs).containsExactly(5L, 1L);
+    }
+
+    @Test
+    void filter_selectsByTextStatusAndDuration_andHidesOnlySuccessfulChecks() {
+        String slow = "web/a 192.0.2.1 \"GET /Report?q=#22 HTTP/1.1\" 504 12 2500 ms";
+        String fast = "web/a 192.0.2.1 \"GET /report HTTP/1.1\" 200 504 3 ms";
+        List<String> lines =
+                List.of(
+                        slow,
+                        fast,
+                        "\"GET /up HTTP/1.1\" 200 -",
+                        "GET /up 500 2 ms",
+                        "GET /upload 200");
+        Function<LogQuery.Filter, List<String>> select =
+                filter -> lines.stream().filter(filter.compile()).toList();
+
+        assertThat(select.apply(new LogQuery.Filter(0, "REPORT?", "", 0, "")))
+                .containsExactly(slow);
+        assertThat(select.apply(new LogQuery.Filter(0, "", "5", 0, ""))).containsExactly(slow);
+        assertThat(select.apply(new LogQuery.Filter(0, "", "", 2_500, ""))).containsExactly(slow);
+        assertThat(select.apply(new LogQuery.Filter(0, "", "", 0, "/up")))
+                .containsExactly(slow, fast, "GET /up 500 2 ms", "GET /upload 200");
+    }
+
+    @Test
+    void requests_areCopiedOnce_acrossTheRingsEndAndARestart_andAnOverrunIsReported()
+            throws IOException {
+        byte[] ring = new byte[LogFiles.ACCESS_BYTES];
+        Path file = directory.resolve("ring");
+        Random random = new Random(1);
+        AccessLog log = accessLog(file);
+        long written = 0;
+        int lines = 0;
+        for (int round = 0; round <= 12; round++) {
+            for (int i = round == 12 ? 9_000 : random.nextInt(3_000); i > 0; i--) {
+                String line =
+                        new LogLine(++lines, "", "web/a " + "x".repeat(random.nextInt(2_000)))
+                                .stored();
+                for (byte each : line.getBytes(StandardCharsets.UTF_8)) {
+                    ring[(int) (written++ % ring.length)] = each;
+                }
+            }
+            ring[(int) (written % ring.length)] = 0;
+            Files.write(file, Arrays.copyOf(ring, (int) Math.min(ring.length, written + 1)));
+            if (round == 7) {
+                log.close();
+                log = accessLog(file);
+            }
+            int _ = log.follow(lines);
+            assertThat(overruns).isEqualTo(round == 12 ? 1 : 0);
+            assertThat(
+                            round == 12
+                                    || heardUs.equals(
+                                            LongStream.rangeClosed(1, lines).boxed().toList()))
+                    .as("round %d", round)
+                    .isTrue();
+        }
+
+        assertThat(heardUs).doesNotHaveDuplicates().endsWith((long) lines);
+        assertThat(log.read(new LogQuery("web", "", 0, 2, new LogQuery.Filter(70, "", "", 0, ""))))
+                .map(LogLine::timeUs)
+                .containsExactly(69L, 70L);
+        log.close();
     }
 
     @Test
@@ -77,7 +223,7 @@ class LogsTest {
                                 + "x".repeat(LogFiles.ACCESS_BYTES - head.length() - tail.length())
                                 + tail);
 
-        assertThat(new AccessLog(file).read(ALL))
+        assertThat(requests(file))
                 .map(LogLine::text)
                 .containsExactly("web/a former", "web.static/a wrapped");
     }
@@ -94,6 +240,6 @@ class LogsTest {
                 Files.createSymbolicLink(
                         directory.resolve("requests"),
                         append("secret", "1700000000000002 web/a secret\n"));
-        assertThatThrownBy(() -> new AccessLog(link).read(ALL)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> requests(link)).isInstanceOf(IOException.class);
     }
 }

@@ -1,6 +1,5 @@
 package io.aplomb.storage.backup;
 
-
 /**
  * The interval between two backups of files that differ. A file that was both created and deleted
  * in it is in no backup. Immutable.

@@ -206,7 +206,10 @@ public record Supplement(
             }
         }
         return new Supplement(
-                Base64.getEncoder().encodeToString(Files.readAllBytes(top)), specialFiles, entries, createdByMs);
+                Base64.getEncoder().encodeToString(Files.readAllBytes(top)),
+                specialFiles,
+                entries,
+                createdByMs);
     }
 
     private static Entry entry(String[] fields, String name, String target, String singleLink) {

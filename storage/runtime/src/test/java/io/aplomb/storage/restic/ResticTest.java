@@ -402,7 +402,8 @@ class ResticTest {
         Path copy = work();
         restic.extract(earlier, Supplement.NONE, copy);
 
-        List<Path> tooNew = new LaterFiles(earlier, store(), supplement, timeMs).addTo(restic, copy);
+        List<Path> tooNew =
+                new LaterFiles(earlier, store(), supplement, timeMs).addTo(restic, copy);
 
         assertThat(tooNew).hasSize(2).contains(Path.of("d/photo"));
         assertThat(sh("cd \"$1\"; cat saved d/* caf*; ls d empty", copy.toString()))
@@ -411,7 +412,10 @@ class ResticTest {
 
     @Test
     void supplement_ofAnEarlierRelease_hasNoTimesOfCreation() throws Exception {
-        assertThat(Json.read("{'top': '', 'specialFiles': 0, 'entries': []}".replace('\'', '"'), Supplement.class))
+        assertThat(
+                        Json.read(
+                                "{'top': '', 'specialFiles': 0, 'entries': []}".replace('\'', '"'),
+                                Supplement.class))
                 .isEqualTo(Supplement.NONE);
     }
 

@@ -1,12 +1,12 @@
 package io.aplomb.balancer.upstream.resilience;
 
 import io.aplomb.api.platform.ProxyStatus.FailingPage;
+import io.aplomb.http.PageNames;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The pages of one backend that have become worse: those that have worked and now fail, and those
@@ -24,12 +24,6 @@ final class PageRegressions {
 
     /** Each status has this many of them, and one is enough for an alarm. */
     private static final int MAX_REPORTED = 4;
-
-    private static final int MAX_NAME_CHARS = 100;
-
-    /** A segment of 20 characters, or one of 8 that has a digit or a capital letter. */
-    private static final Pattern TOKEN =
-            Pattern.compile("/(?:[^/]{20,}|(?=[^/]*[0-9A-Z])[^/]{8,})");
 
     /** Nothing is known about a page that nobody has requested for an hour. */
     private static final long FORGET_MS = 3_600_000;
@@ -76,18 +70,14 @@ final class PageRegressions {
             if (failing.size() == MAX_FAILING) {
                 failing.remove(failing.keySet().iterator().next());
             }
-            failing.put(page, new Failing(new FailingPage(printable(name.get()), 1), nowMs));
+            failing.put(
+                    page,
+                    new Failing(new FailingPage(PageNames.withoutTokens(name.get()), 1), nowMs));
         }
     }
 
     private boolean hasWorked(int page) {
         return pages[Math.floorMod(page, PAGES)] == page;
-    }
-
-    /** A query can contain a token, and so can a segment of the path. */
-    private static String printable(String name) {
-        String path = TOKEN.matcher(name.split("\\?", 2)[0]).replaceAll("/*");
-        return path.substring(0, Math.min(path.length(), MAX_NAME_CHARS)).replaceAll("[^ -~]", "?");
     }
 
     long slowed() {

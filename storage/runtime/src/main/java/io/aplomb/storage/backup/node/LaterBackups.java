@@ -74,7 +74,9 @@ final class LaterBackups {
                     "; %d file(s) have later contents, since no backup has those of that time: %s%s"
                             .formatted(
                                     names.size(),
-                                    names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")),
+                                    names.stream()
+                                            .limit(MAX_NAMED)
+                                            .collect(Collectors.joining(", ")),
                                     names.size() > MAX_NAMED ? ", ..." : ""));
         }
         return text.toString();

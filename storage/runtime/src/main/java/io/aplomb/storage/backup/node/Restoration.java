@@ -178,10 +178,7 @@ record Restoration(RunContext context) {
                     source.path(),
                     () -> {
                         new FileRestore(supplement, work.path())
-                                .replace(
-                                        source,
-                                        directory,
-                                        paths(backup, supplement, later));
+                                .replace(source, directory, paths(backup, supplement, later));
                         return "%s is restored, from backup %s%s"
                                 .formatted(
                                         directory,
@@ -192,7 +189,8 @@ record Restoration(RunContext context) {
     }
 
     /** Returns the work that extracts a path as of a time. The empty path stands for all files. */
-    private FileRestore.PathProducer paths(Backup backup, Supplement supplement, LaterBackups later) {
+    private FileRestore.PathProducer paths(
+            Backup backup, Supplement supplement, LaterBackups later) {
         return (directory, relative) -> {
             if (relative.toString().isEmpty()) {
                 String _ = extract(backup, supplement, directory);

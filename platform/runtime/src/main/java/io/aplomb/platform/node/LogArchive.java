@@ -1,0 +1,165 @@
+package io.aplomb.platform.node;
+
+import io.aplomb.host.account.SystemAccount;
+import java.io.BufferedReader;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * The older lines of a machine's logs, in compressed files named {@code LOG.FIRST-LAST.gz} after
+ * the microseconds of their lines. Thread-safe if only one thread adds to a log.
+ *
+ * @param directory one that only root can enter
+ */
+record LogArchive(Path directory) {
+    /** The age of the oldest lines. */
+    private static final Duration KEPT = Duration.ofDays(14);
+
+    /** The lines of a log move to the archive at least this often, so that they can expire. */
+    static final long MAX_WAIT_US = TimeUnit.DAYS.toMicros(1);
+
+    /** The archive takes at most one in so many bytes of its file system. */
+    private static final int DISK_SHARE = 20;
+
+    private static final Pattern NAME = Pattern.compile("(.+)\\.(\\d{1,18})-(\\d{1,18})\\.gz");
+
+    /** One file. */
+    record Segment(Path path, String log, long firstUs, long lastUs) {
+        /** Adds its lines, unless it has expired meanwhile or has none that is wanted. */
+        void read(String source, NewestLines found) throws IOException {
+            if (found.reaches(lastUs) && !found.endsBefore(firstUs)) {
+                try (InputStream in = new GZIPInputStream(Files.newInputStream(path))) {
+                    readLines(in, source, found::add);
+                } catch (NoSuchFileException _) {
+                    // It has expired.
+                }
+            }
+        }
+    }
+
+    /** The work that lists the lines of a new file. */
+    interface Lines {
+        void forEach(Sink sink) throws IOException;
+    }
+
+    /** A receiver of lines. */
+    interface Sink {
+        void add(LogLine line) throws IOException;
+    }
+
+    /** Reads lines in their {@linkplain LogLine#stored stored form}. */
+    static void readLines(InputStream in, String source, Sink sink) throws IOException {
+        BufferedReader reader =
+                new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        for (String text = reader.readLine(); text != null; text = reader.readLine()) {
+            Optional<LogLine> line = LogLine.parse(source, text);
+            if (line.isPresent()) {
+                sink.add(line.get());
+            }
+        }
+    }
+
+    /** Adds a file, unless there is no line. The file is on the disk when this returns. */
+    void add(String log, Lines lines) throws IOException {
+        Files.createDirectories(directory);
+        Path partial = directory.resolve(log + ".new");
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        try {
+            try (FileOutputStream file = new FileOutputStream(partial.toFile());
+                    GZIPOutputStream compressed = new GZIPOutputStream(file, 1 << 16);
+                    Writer out = new OutputStreamWriter(compressed, StandardCharsets.UTF_8)) {
+                lines.forEach(line -> {
+                    times.accept(line.timeUs());
+                    out.write(line.stored());
+                });
+                out.flush();
+                compressed.finish();
+                file.getFD().sync();
+            }
+            if (times.getCount() > 0) {
+                String name = "%s.%d-%d.gz".formatted(log, times.getMin(), times.getMax());
+                Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                expire(times.getMax());
+            }
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    /** Returns all files, the newest first. */
+    List<Segment> segments() throws IOException {
+        List<Segment> all = new ArrayList<>();
+        for (Path file :
+                Files.isDirectory(directory)
+                        ? SystemAccount.current().list(directory)
+                        : List.<Path>of()) {
+            Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+            if (name.matches()) {
+                all.add(
+                        new Segment(
+                                file,
+                                name.group(1),
+                                Long.parseLong(name.group(2)),
+                                Long.parseLong(name.group(3))));
+            }
+        }
+        all.sort(Comparator.comparingLong(Segment::lastUs).reversed());
+        return all;
+    }
+
+    /** Deletes the files that are too old, or that exceed the share of the disk. */
+    void expire(long nowUs) throws IOException {
+        expire(nowUs, directory.toFile().getTotalSpace() / DISK_SHARE);
+    }
+
+    /** The largest log gives way, so that one noisy program does not displace the others. */
+    void expire(long nowUs, long limitBytes) throws IOException {
+        Map<String, Deque<Segment>> logs = new HashMap<>();
+        Map<String, Long> sizes = new HashMap<>();
+        for (Segment each : segments()) {
+            if (each.lastUs < nowUs - TimeUnit.MICROSECONDS.convert(KEPT)) {
+                Files.deleteIfExists(each.path);
+            } else {
+                logs.computeIfAbsent(each.log, _ -> new ArrayDeque<>()).add(each);
+                sizes.merge(each.log, each.path.toFile().length(), Long::sum);
+            }
+        }
+        while (sizes.values().stream().mapToLong(Long::longValue).sum() > limitBytes) {
+            String largest =
+                    Collections.max(sizes.entrySet(), Map.Entry.comparingByValue()).getKey();
+            Deque<Segment> own = Objects.requireNonNull(logs.get(largest));
+            Path oldest = own.removeLast().path;
+            sizes.merge(largest, -oldest.toFile().length(), Long::sum);
+            Files.deleteIfExists(oldest);
+            if (own.isEmpty()) {
+                sizes.remove(largest);
+            }
+        }
+    }
+}
