@@ -4,17 +4,18 @@ import {html, nothing} from './lib/lit-html.js';
 import {callApi, path} from './api.js';
 import {confirm} from './dialog.js';
 import {whenLoaded, when} from './parts.js';
-import {redraw} from './store.js';
+import {isDue, redraw} from './store.js';
 import {known, t} from './messages.js';
 
 const LINES = 200;
 const ROLES = ['viewer', 'operator', 'admin'];
+const REFRESH_MS = 5_000;
 
-const view = {tokens: null, audit: null, requested: false};
+const view = {tokens: null, audit: null};
 
 /** Renders the page. */
 export function accessPage() {
-  if (!view.requested) refresh();
+  if (isDue(view, REFRESH_MS)) refresh();
   return html`<h1 class="unseen">${t('page.access')}</h1>
     <section><div class="bar"><h2>${t('tokens')}</h2><button type="button" class="end" @click=${create}>${t('token.new')}</button></div>
       ${whenLoaded(view.tokens, tokens => html`<div class="wide"><table><thead><tr><th scope="col">${t('name')}</th><th scope="col">${t('role')}</th><th></th></tr></thead><tbody>${tokens.map(token => html`
@@ -25,7 +26,6 @@ export function accessPage() {
 }
 
 async function refresh() {
-  view.requested = true;
   const refused = failure => failure;
   const [tokens, audit] = await Promise.all([callApi('GET', '/tokens').catch(refused), callApi('GET', '/audit?lines=' + LINES).catch(refused)]);
   Object.assign(view, {tokens, audit});

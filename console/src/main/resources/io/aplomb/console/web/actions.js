@@ -21,7 +21,9 @@ const MAX_WEIGHT = 256; // HAProxy's limit
 /** Renders the buttons for a node of the cluster. */
 export function nodeActions(host, overview) {
   if (!host.node || !may('operator')) return nothing;
-  const verbs = BY_NODE_STATE[host.node.state].filter(verb => !FOR_ADMINS.includes(verb) || may('admin'));
+  const verbs = BY_NODE_STATE[host.node.state].filter(verb => !FOR_ADMINS.includes(verb) || may('admin'))
+    // Only a daemon that answers can start its node. On a platform, maintenance means "aplomb maintain", and not this mode of pcs.
+    .filter(verb => (verb !== 'start' || host.machine?.reachable !== false) && (verb !== 'maintenance' || !state.snapshot.cluster?.service));
   return buttons(verbs, 'node', verb => confirm({
     title: t(`node.${verb}.ask`, host.name),
     consequences: [t(`node.${verb}.what`), ...whatMoves(host, verb, overview)],
@@ -51,11 +53,15 @@ function lastCost(subjects) {
   return last.outageMs > 0 ? t('cost.last', duration(last.outageMs), time) : t('cost.none', time);
 }
 
+function isBoundToItsMachine({id}) {
+  return (state.snapshot.cluster?.service?.applications ?? []).flatMap(one => [...one.instances, ...one.workers]).some(one => one.resource === id && one.machine !== '');
+}
+
 /** Renders the buttons for a resource. */
 export function resourceActions(resource, overview) {
   if (!may('operator')) return nothing;
   const runs = resource.nodes.length > 0;
-  const verbs = [resource.trouble && 'cleanup', runs && 'move', runs && 'restart', runs ? 'disable' : 'enable', 'clear'].filter(Boolean);
+  const verbs = [resource.trouble && 'cleanup', runs && !isBoundToItsMachine(resource) && 'move', runs && 'restart', runs ? 'disable' : 'enable', 'clear'].filter(Boolean);
   const others = overview.hosts.filter(one => one.node?.state === 'ONLINE' && !one.node.witness && !resource.nodes.includes(one.name));
   return buttons(verbs, 'resource', verb => confirm({
     title: t(`resource.${verb}.ask`, resource.id),

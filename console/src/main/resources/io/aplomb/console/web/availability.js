@@ -5,16 +5,17 @@ import {callApi} from './api.js';
 import {duration, formatTime, share} from './format.js';
 import {choice, mark, whenLoaded, when} from './parts.js';
 import {opener} from './sheets.js';
-import {redraw, state} from './store.js';
+import {isDue, redraw, state} from './store.js';
 import {survey} from './survey.js';
 import {known, t} from './messages.js';
 
 const SPANS = ['24h', '7d', '30d', '365d'];
-const view = {since: '30d', response: null, requested: false};
+const REFRESH_MS = 60_000;
+const view = {since: '30d', response: null};
 
 /** Renders the page. */
 export function availabilityPage() {
-  if (!view.requested) refresh(view.since);
+  if (isDue(view, REFRESH_MS)) refresh(view.since);
   return html`<div class="bar"><h1>${t('page.availability')}</h1>
     ${choice('since', t('span'), SPANS.map(span => [span, t('span.' + span)]), view.since, refresh)}</div>
     ${whenLoaded(view.response, response => html`
@@ -25,7 +26,7 @@ export function availabilityPage() {
 }
 
 async function refresh(since) {
-  Object.assign(view, {since, requested: true});
+  view.since = since;
   redraw();
   view.response = await callApi('GET', '/availability?since=' + since).catch(failure => failure);
   redraw();

@@ -1,7 +1,9 @@
 // The backups on the platform page: the last verified backup of each job.
 
 import {html, nothing} from './lib/lit-html.js';
-import {tag} from './parts.js';
+import {duration} from './format.js';
+import {tag, when} from './parts.js';
+import {state} from './store.js';
 import {t} from './messages.js';
 
 /** Renders one table for all jobs. */
@@ -21,5 +23,5 @@ function row(job) {
 }
 
 function time(ms) {
-  return ms === 0 ? nothing : new Date(ms).toLocaleString(document.documentElement.lang);
+  return ms === 0 ? nothing : html`${when(ms)} <span class="faint">${t('backup.ago', duration(Math.max(1_000, state.snapshot.atMs - ms)))}</span>`;
 }

@@ -12,6 +12,7 @@ const FULL_VERSIONS = 12;
 
 // State of the open document: its active text, the user's draft and the last check result.
 const view = {documents: null, requested: false, open: '', text: null, draft: '', versions: null, outcome: null, checking: false};
+const drafts = new Map(); // those of the other documents
 
 /** Renders the page. */
 export function configurationPage() {
@@ -42,6 +43,7 @@ async function load() {
 }
 
 async function openDocument(key) {
+  if (typeof view.text === 'string' && view.draft !== view.text && key !== view.open) drafts.set(view.open, view.draft);
   Object.assign(view, {open: key, text: null, versions: null, outcome: null});
   const document = view.documents.find(one => keyOf(one) === key);
   if (!document) return;
@@ -51,7 +53,8 @@ async function openDocument(key) {
     callApi('GET', url + '/versions').catch(failure => failure),
   ]);
   if (view.open !== key) return; // another document was opened in the meantime
-  Object.assign(view, {text, draft: typeof text === 'string' ? text : '', versions});
+  Object.assign(view, {text, draft: drafts.get(key) ?? (typeof text === 'string' ? text : ''), versions});
+  drafts.delete(key);
   redraw();
 }
 

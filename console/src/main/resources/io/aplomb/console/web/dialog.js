@@ -61,6 +61,7 @@ export function sheet(title, body, buttons = nothing) {
  */
 export function confirm(options) {
   let working = false;
+  let refusal = '';
   const submit = async event => {
     event.preventDefault();
     if (working) return;
@@ -72,13 +73,21 @@ export function confirm(options) {
       outcome = await options.run(values);
     } catch (failure) {
       outcome = {done: false, text: [failure.message, failure.advice].filter(Boolean).join('\n')};
+      // The user can correct the fields.
+      if (options.fields && (failure.status === 400 || failure.status === 409)) {
+        working = false;
+        refusal = outcome.text;
+        drawDialog();
+        return;
+      }
     }
     show(() => result(options, outcome));
     if (outcome?.done !== false) options.then?.(outcome);
   };
   show(() => html`<form @submit=${submit}>${sheet(options.title, html`
     ${options.consequences.filter(Boolean).map(text => html`<p>${text}</p>`)}
-    ${options.fields?.() ?? nothing}`, html`
+    ${options.fields?.() ?? nothing}
+    ${refusal ? html`<p role="alert" class="trouble lines">${mark('down')}${refusal}</p>` : nothing}`, html`
     <button type="button" ?data-first=${options.danger} @click=${close}>${t('cancel')}</button>
     <button class=${options.danger ? 'danger' : 'primary'} ?data-first=${!options.danger && !options.fields} aria-disabled=${working}>
       ${working ? t('working') : options.verb}</button>`)}</form>`);

@@ -5,7 +5,7 @@ import {callApi} from './api.js';
 import {bytes, count, duration, formatTime} from './format.js';
 import {choice, when, whenLoaded} from './parts.js';
 import {plot} from './plot.js';
-import {redraw, state} from './store.js';
+import {isDue, redraw, state} from './store.js';
 import {t} from './messages.js';
 
 const SPANS = ['1h', '24h', '7d', '30d'];
@@ -20,11 +20,11 @@ const FORMATS = {
 };
 
 // A selection is {fromMs, toMs}, and takes the place of the span.
-const view = {span: '24h', selection: null, response: null, requestedMs: 0, request: 0};
+const view = {span: '24h', selection: null, response: null, request: 0};
 
 /** Renders the page. */
 export function historyPage() {
-  if (Date.now() - view.requestedMs > REFRESH_MS) refresh();
+  if (isDue(view, REFRESH_MS)) refresh();
   return html`<div class="bar"><h1>${t('page.history')}</h1>
       ${choice('since', t('span'), SPANS.map(span => [span, t('span.' + span)]), view.selection ? '' : view.span, span => show({span, selection: null}))}</div>
     ${whenLoaded(view.response, report)}`;
@@ -37,7 +37,6 @@ function show(period) {
 
 async function refresh() {
   const request = ++view.request;
-  view.requestedMs = Date.now();
   const age = ms => Math.max(1, Math.round((state.snapshot.atMs - ms) / 1000)) + 's';
   const query = view.selection ? `since=${age(view.selection.fromMs)}&until=${age(view.selection.toMs)}` : 'since=' + view.span;
   const response = await callApi('GET', '/history?' + query).then(prepare, failure => failure);

@@ -4,19 +4,20 @@ import {html, nothing} from './lib/lit-html.js';
 import {callApi} from './api.js';
 import {duration} from './format.js';
 import {choice, mark, whenLoaded, save, when} from './parts.js';
-import {change, redraw, state} from './store.js';
+import {change, isDue, redraw, state} from './store.js';
 import {known, language, many, t} from './messages.js';
 
 const SPANS = ['24h', '7d', '30d'];
 const FULL_INCIDENTS = 20; // a flapping server can produce hundreds overnight
-const view = {since: '24h', response: null, requested: false, all: false};
+const REFRESH_MS = 10_000; // the effect on clients is known only some time after an incident
+const view = {since: '24h', response: null, all: false};
 
 /** Renders the page. */
 export function incidentsPage() {
-  if (!view.requested) refresh(view.since);
+  if (isDue(view, REFRESH_MS)) refresh();
   const incidents = view.response instanceof Error ? view.response : state.incidents;
   return html`<div class="bar"><h1>${t('page.incidents')}</h1>
-    ${choice('since', t('span'), SPANS.map(span => [span, t('span.' + span)]), view.since, refresh)}</div>
+    ${choice('since', t('span'), SPANS.map(span => [span, t('span.' + span)]), view.since, choose)}</div>
     ${whenLoaded(incidents, all => (all.length === 0 ? html`<p>${mark('up')} ${t('incidents.none')}</p>` : html`
       ${(view.all ? all : all.slice(0, FULL_INCIDENTS)).map(incident)}
       ${view.all || all.length <= FULL_INCIDENTS ? nothing : html`<p><button type="button" @click=${showAll}>${many('incidents.older', all.length - FULL_INCIDENTS)}</button></p>`}`))}`;
@@ -27,15 +28,17 @@ function showAll() {
   redraw();
 }
 
-async function refresh(since) {
-  Object.assign(view, {since, requested: true, response: null, all: false});
-  redraw();
-  try {
-    change({incidents: await callApi('GET', '/timeline?since=' + since)});
-  } catch (failure) {
-    view.response = failure;
-    redraw();
-  }
+function choose(since) {
+  Object.assign(view, {since, all: false});
+  refresh();
+}
+
+async function refresh() {
+  const {since} = view;
+  const response = await callApi('GET', '/timeline?since=' + since).catch(failure => failure);
+  if (since !== view.since) return;
+  view.response = response;
+  change(response instanceof Error ? {} : {incidents: response});
 }
 
 /** Returns an event's description in the user's language, or its raw fields if it has none. */

@@ -34,6 +34,13 @@ export function change(members) {
   redraw();
 }
 
+/** Returns whether a page should load its data again, and notes that it does. Each snapshot draws the page, and so asks. */
+export function isDue(view, intervalMs) {
+  const due = performance.now() - (view.loadedMs ?? -Infinity) > intervalMs;
+  if (due) view.loadedMs = performance.now();
+  return due;
+}
+
 /** Returns whether the user has at least the given role. */
 export function may(role) {
   const order = ['viewer', 'operator', 'admin'];

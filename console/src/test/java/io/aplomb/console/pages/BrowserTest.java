@@ -308,6 +308,33 @@ class BrowserTest {
         return browser.run("return document.querySelector('#draft')?.value ?? ''").toString();
     }
 
+    @Test
+    void draft_outlastsALookAtAnotherFile() {
+        logIn(Role.ADMIN);
+        browser.go(address() + "#/configuration/balancer-1/haproxy.cfg");
+        browser.until("its text", () -> draft().contains("balance roundrobin"));
+        write("my draft");
+
+        browser.pressIn(".config-layout nav", "balancer-2");
+        browser.until("the other text", () -> draft().contains("balance roundrobin"));
+        browser.pressIn(".config-layout nav", "balancer-1");
+
+        browser.until("the draft", () -> draft().equals("my draft"));
+    }
+
+    @Test
+    void refusedToken_keepsItsForm_andTheAuditLogFollows() throws IOException {
+        logIn(Role.ADMIN);
+        browser.press("Access");
+        browser.press("New token");
+        browser.fill("dialog input[name=name]", "two words");
+        browser.key(Keys.ENTER);
+        browser.until("the reason", () -> browser.text("dialog [role=alert]").contains("letters"));
+
+        assertThat(browser.run("return document.querySelector('dialog input').value")).isEqualTo("two words");
+        browser.until("the attempt", () -> browser.text("main").contains("POST /tokens"));
+    }
+
     private void write(String text) {
         String literal = new Gson().toJson(text);
         browser.run(

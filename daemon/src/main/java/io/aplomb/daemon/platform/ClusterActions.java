@@ -21,6 +21,9 @@ import java.util.Optional;
  */
 final class ClusterActions {
 
+    /** The console says "Done" only if the resource has reached its state. It waits a minute. */
+    private static final String WAIT = "--wait=45";
+
     private final NodeClient daemon;
 
     ClusterActions(NodeClient daemon) {
@@ -48,11 +51,11 @@ final class ClusterActions {
         ResourceVerb verb = action.verb();
         List<String> arguments =
                 switch (verb) {
-                    case MOVE -> List.of("resource", "move-with-constraint");
+                    case MOVE -> List.of("resource", "move-with-constraint", WAIT);
                     case CLEAR -> List.of("resource", "clear");
                     case CLEANUP -> List.of("resource", "cleanup");
-                    case ENABLE -> List.of("resource", "enable");
-                    case DISABLE -> List.of("resource", "disable");
+                    case ENABLE -> List.of("resource", "enable", WAIT);
+                    case DISABLE -> List.of("resource", "disable", WAIT);
                     case RESTART -> List.of("resource", "restart");
                     case SWITCHOVER -> throw new IllegalArgumentException("pcs has no switchover");
                 };
