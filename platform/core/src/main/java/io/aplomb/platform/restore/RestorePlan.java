@@ -106,6 +106,10 @@ public record RestorePlan(
                         .formatted(time, gapTimes());
     }
 
+    private String escapedFiles() {
+        return "files that were created, and then changed or deleted, between " + gapTimes();
+    }
+
     private String gapTimes() {
         return JobReport.time(gap.fromMs()) + " and " + JobReport.time(gap.toMs());
     }
@@ -161,16 +165,14 @@ public record RestorePlan(
         String restored = "Restored %s to %s".formatted(applications(), time());
         return gap.equals(Gap.NONE)
                 ? restored + "."
-                : "%s, except for any file that was both created and deleted between %s."
-                        .formatted(restored, gapTimes());
+                : "%s, but it may lack %s.".formatted(restored, escapedFiles());
     }
 
     private String loss(String application) {
         String writes = "%s gives up all its writes after %s".formatted(application, time());
         return gap.equals(Gap.NONE)
                 ? writes
-                : "%s, and any file that was both created and deleted between %s; --time %s has no such files"
-                        .formatted(writes, gapTimes(), JobReport.time(gap.fromMs()));
+                : "%s, and may lose %s".formatted(writes, escapedFiles());
     }
 
     /** Returns the consequences. Neither value of a changed secret is safe for every secret. */

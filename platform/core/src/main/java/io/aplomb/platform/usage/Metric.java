@@ -18,8 +18,8 @@ public enum Metric {
     MEMORY_KILLS(Summary.COUNT, Unit.NUMBER),
     STARTS(Summary.COUNT, Unit.NUMBER),
     CONNECTIONS(Summary.PEAK, Unit.NUMBER),
-    /** Statements, or for PostgreSQL transactions. */
-    OPERATIONS(Summary.RATE, Unit.PER_SECOND),
+    /** The rate of statements in a minute, or for PostgreSQL of transactions. */
+    OPERATIONS(Summary.PEAK, Unit.PER_SECOND),
     LAG(Summary.PEAK, Unit.MILLISECONDS),
     SIZE(Summary.PEAK, Unit.BYTES),
     REQUESTS(Summary.RATE, Unit.PER_SECOND),

@@ -21,6 +21,9 @@ public final class UsageTotals implements Consumer<Usage> {
     /** The newest of more marks are shown. */
     private static final int MAX_MARKS = 500;
 
+    /** The rate of a minute that has just begun would be noise. */
+    private static final long MIN_RATE_MS = 5_000;
+
     private static final MathContext DIGITS = new MathContext(3);
 
     private final Steps steps;
@@ -132,7 +135,7 @@ public final class UsageTotals implements Consumer<Usage> {
                     summary == Metric.Summary.RATE
                             ? totals[point] * 1_000 / coveredMs[point]
                             : totals[point];
-            if (!Double.isFinite(value)) {
+            if (Double.isNaN(value) || (summary == Metric.Summary.RATE && coveredMs[point] < MIN_RATE_MS)) {
                 values.add(null);
             } else {
                 values.add(

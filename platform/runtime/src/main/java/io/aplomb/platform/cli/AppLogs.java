@@ -25,6 +25,9 @@ final class AppLogs {
     private static final int DEFAULT_LINES = 100;
     private static final long FOLLOW_PAUSE_MS = 1_000;
 
+    /** The difference between the machines' clocks that loses no line of {@code --follow}. */
+    private static final long MAX_SKEW_MS = 60_000;
+
     private final Cluster cluster;
     private final PrintStream out;
     private final PrintStream err;
@@ -65,7 +68,7 @@ final class AppLogs {
             err.printf("The log of %s has no matching lines.%n", application);
         }
         // Without this limit, each round would search all days for a line that none has.
-        long followedUs = Math.max(sinceUs, TimeUnit.MILLISECONDS.toMicros(nowMs));
+        long followedUs = Math.max(sinceUs, TimeUnit.MILLISECONDS.toMicros(nowMs - MAX_SKEW_MS));
         while (command.has(AppSpec.FOLLOW) && !out.checkError()) {
             Thread.sleep(FOLLOW_PAUSE_MS);
             print(new LogQuery(application, source, followedUs, LogQuery.MAX_LINES, filter));
@@ -118,7 +121,7 @@ final class AppLogs {
     private void print(LogQuery query) throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (MachineStatus machine : cluster.snapshot().machines()) {
-            for (LogLine line : read(machine, query)) {
+            for (LogLine line : query.filtered(read(machine, query))) {
                 entries.add(new Entry(machine.name(), line));
                 seenUs.put(machine.name(), line.timeUs());
             }
@@ -137,7 +140,7 @@ final class AppLogs {
             if (machine.reachable()) {
                 return cluster.machine(name)
                         .applications()
-                        .logs(query.after(seenUs.getOrDefault(name, query.afterUs())));
+                        .logs(query.after(seenUs.getOrDefault(name, 0L)));
             }
         } catch (IOException failed) {
             problem = String.valueOf(failed.getMessage());

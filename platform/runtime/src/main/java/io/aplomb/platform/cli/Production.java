@@ -13,6 +13,9 @@ import io.aplomb.platform.rehearsal.FrequentPages;
 import io.aplomb.platform.remote.RemoteSite;
 import io.aplomb.storage.backup.JobReport;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -82,8 +85,8 @@ public final class Production {
     public Map<String, List<String>> frequentPages() {
         Map<String, List<String>> pages = new HashMap<>();
         for (Application application : site.applications()) {
-            LogQuery query =
-                    new LogQuery(application.name(), LogQuery.ACCESS, 0, LogQuery.MAX_LINES);
+            long sinceUs = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().minus(Duration.ofDays(3)));
+            LogQuery query = new LogQuery(application.name(), LogQuery.ACCESS, sinceUs, LogQuery.MAX_LINES);
             List<String> lines = new ArrayList<>();
             nodes.forEach((node, client) -> {
                 try {

@@ -50,6 +50,9 @@ public final class HistoryService implements DaemonService {
 
     private static final long SAMPLE_MS = 15_000;
 
+    /** Each point of each application takes some kilobytes while a report is made. */
+    private static final int MAX_POINTS = 6_000;
+
     /** A report does not wait longer for the newest records of the other machines. */
     private static final Duration COPY_LIMIT = Duration.ofSeconds(1);
 
@@ -173,9 +176,18 @@ public final class HistoryService implements DaemonService {
         }
     }
 
+    /** The rates of an unfinished minute need the time that it covers. */
+    private void flushEarly() throws IOException {
+        Optional<ClusterNode> node = daemon().node().get();
+        if (recording && node.isPresent()) {
+            sampler().sample(node.get());
+            flush();
+        }
+    }
+
     private Sizes sizes(boolean flushes) throws IOException {
         if (flushes) {
-            flush();
+            flushEarly();
         }
         return new Sizes(files.sizes());
     }
@@ -222,13 +234,14 @@ public final class HistoryService implements DaemonService {
 
     private UsageReport report(ApplicationQueries.Period period) throws IOException {
         if (period.toMs() > System.currentTimeMillis() - 2 * Usage.MINUTE_MS) {
-            flush();
+            flushEarly();
             List<Optional<Boolean>> _ =
                     ParallelCalls.invokeAll(
                             daemon().node().get().map(node -> copies(node, true)).orElse(List.of()),
                             COPY_LIMIT);
         }
-        Steps steps = Steps.of(period.fromMs(), period.toMs(), period.points());
+        int points = Math.min(period.points(), MAX_POINTS / Math.max(1, sampler().applications()));
+        Steps steps = Steps.of(period.fromMs(), period.toMs(), points);
         UsageTotals totals = new UsageTotals(steps);
         files.read(steps, totals);
         return totals.report();

@@ -57,7 +57,7 @@ final class Sampler {
         this.recorder = recorder;
     }
 
-    void sample(ClusterNode node) throws IOException {
+    synchronized void sample(ClusterNode node) throws IOException {
         long nowMs = SystemClock.nowMs();
         long elapsedMs = sampledMs < 0 ? 0 : nowMs - sampledMs;
         sampledMs = nowMs;
@@ -94,7 +94,7 @@ final class Sampler {
                 .forEach(each -> resources.put(each.id(), new Part(Part.Kind.WORKER, each.id())));
     }
 
-    private synchronized List<ProcessMeter.Program> programs(ClusterNode node) throws IOException {
+    private List<ProcessMeter.Program> programs(ClusterNode node) throws IOException {
         follow(node);
         AgentPaths paths = AgentPaths.of("", daemon.state());
         List<ProcessMeter.Program> programs = new ArrayList<>();
@@ -113,6 +113,10 @@ final class Sampler {
                             ProcessUsage.of(ServerProcesses.recorded(set, paths))));
         }
         return programs;
+    }
+
+    synchronized int applications() {
+        return (int) resources.values().stream().filter(it -> it.kind() == Part.Kind.APPLICATION).distinct().count();
     }
 
     void sampleSlowly(ClusterNode node) throws IOException {
@@ -136,9 +140,10 @@ final class Sampler {
         Activity activity = client.activity(self, set);
         long lagMs = client.status(self, set).lagMs();
         OptionalLong grown = operations.of(set, activity.total());
+        double seconds = operations.of("time of " + set, SystemClock.nowMs()).orElse(0) / 1e3;
         recorder.record(usage -> {
             usage.add(part, Metric.CONNECTIONS, (double) activity.connections());
-            grown.ifPresent(count -> usage.add(part, Metric.OPERATIONS, (double) count));
+            grown.ifPresent(count -> usage.add(part, Metric.OPERATIONS, count / Math.max(1, seconds)));
             if (lagMs >= 0) {
                 usage.add(part, Metric.LAG, (double) lagMs);
             }

@@ -6,6 +6,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -53,13 +55,21 @@ record LogArchive(Path directory) {
     record Segment(Path path, String log, long firstUs, long lastUs) {
         /** Adds its lines, unless it has expired meanwhile or has none that is wanted. */
         void read(String source, NewestLines found) throws IOException {
-            if (found.reaches(lastUs) && !found.endsBefore(firstUs)) {
+            if (found.reaches(lastUs) && !found.endsBefore(firstUs) && found.hasTimeFor(lastUs)) {
                 try (InputStream in = new GZIPInputStream(Files.newInputStream(path))) {
                     readLines(in, source, found::add);
                 } catch (NoSuchFileException _) {
                     // It has expired.
                 }
             }
+        }
+    }
+
+    /** The usual level takes three times as long, and saves little on logs. */
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, 1 << 16);
+            def.setLevel(Deflater.BEST_SPEED);
         }
     }
 
@@ -92,7 +102,7 @@ record LogArchive(Path directory) {
         LongSummaryStatistics times = new LongSummaryStatistics();
         try {
             try (FileOutputStream file = new FileOutputStream(partial.toFile());
-                    GZIPOutputStream compressed = new GZIPOutputStream(file, 1 << 16);
+                    GZIPOutputStream compressed = new FastGzip(file);
                     Writer out = new OutputStreamWriter(compressed, StandardCharsets.UTF_8)) {
                 lines.forEach(line -> {
                     times.accept(line.timeUs());

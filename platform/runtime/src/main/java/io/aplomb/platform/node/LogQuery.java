@@ -1,6 +1,7 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.platform.usage.LoggedRequest;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -15,6 +16,9 @@ import java.util.regex.Pattern;
 public record LogQuery(String application, String source, long afterUs, int lines, Filter filter) {
     /** The source that has the balancers' requests. */
     public static final String ACCESS = "access";
+
+    /** The source of a line about the search itself. */
+    static final String NOTE = "aplomb";
 
     /** The limit of {@link #lines}. */
     public static final int MAX_LINES = 10_000;
@@ -69,8 +73,16 @@ public record LogQuery(String application, String source, long afterUs, int line
         this(application, source, afterUs, lines, Filter.NONE);
     }
 
-    /** Returns the query for the lines after another time. */
+    /** Applies the filter to a response, which a daemon of the previous release has not done. */
+    public List<LogLine> filtered(List<LogLine> response) {
+        Predicate<String> wanted = filter.compile();
+        return response.stream()
+                .filter(it -> it.source().equals(NOTE) || (it.timeUs() <= filter.untilUs && wanted.test(it.text())))
+                .toList();
+    }
+
+    /** Returns the query for the lines after a time too. */
     public LogQuery after(long timeUs) {
-        return new LogQuery(application, source, timeUs, lines, filter);
+        return new LogQuery(application, source, Math.max(afterUs, timeUs), lines, filter);
     }
 }

@@ -1,12 +1,19 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.time.SystemClock;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The newest of the lines that a query accepts, within its limits. Not thread-safe. */
 final class NewestLines {
+    /** A search of all days can mean gigabytes. */
+    private static final Duration SEARCH_LIMIT = Duration.ofSeconds(20);
+
+    private final long deadlineMs = SystemClock.nowMs() + SEARCH_LIMIT.toMillis();
     private final LogQuery query;
     private final Predicate<String> wanted;
 
@@ -18,6 +25,7 @@ final class NewestLines {
 
     private long added;
     private long chars;
+    private long stoppedUs;
 
     private record Numbered(LogLine line, long number) {}
 
@@ -39,6 +47,14 @@ final class NewestLines {
         return timeUs > query.filter().untilUs();
     }
 
+    /** Returns whether the search may go on to the lines up to a time. */
+    boolean hasTimeFor(long timeUs) {
+        if (stoppedUs == 0 && SystemClock.nowMs() > deadlineMs) {
+            stoppedUs = timeUs;
+        }
+        return stoppedUs == 0;
+    }
+
     void add(LogLine line) {
         if (reaches(line.timeUs()) && !endsBefore(line.timeUs()) && wanted.test(line.text())) {
             lines.add(new Numbered(line, added++));
@@ -52,6 +68,10 @@ final class NewestLines {
 
     /** Returns the lines, the oldest first. */
     List<LogLine> result() {
-        return lines.stream().sorted(lines.comparator()).map(Numbered::line).toList();
+        Stream<LogLine> found = lines.stream().sorted(lines.comparator()).map(Numbered::line);
+        String note = "the search has stopped at this time; continue with --until";
+        return stoppedUs == 0
+                ? found.toList()
+                : Stream.concat(Stream.of(new LogLine(stoppedUs, LogQuery.NOTE, note)), found).toList();
     }
 }

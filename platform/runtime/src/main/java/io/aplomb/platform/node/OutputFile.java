@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.host.file.PinnedFile;
 import io.aplomb.host.process.SystemPrograms;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -26,8 +27,11 @@ record OutputFile(Path path) {
     /** An unfinished line of this size is treated as complete. */
     private static final int MAX_LINE_BYTES = 8 << 10;
 
-    /** A program that writes faster than its lines are compressed must not fill the disk. */
-    private static final long MAX_ARCHIVED_BYTES = 32 * MAX_BYTES;
+    /** A program that is this far ahead writes faster than its lines can be compressed. */
+    private static final long FLOOD_BYTES = 4 * MAX_BYTES;
+
+    /** Only so much of a flood is kept, so that the next rotation comes before the disk is full. */
+    private static final long KEPT_FLOOD_BYTES = 1 << 20;
 
     /** A longer line is read as several. */
     private static final int PIECE_BYTES = 1 << 18;
@@ -39,7 +43,9 @@ record OutputFile(Path path) {
     /** Gives the new lines a time, and moves the lines to the archive if they are many or old. */
     void update(long nowUs, LogArchive archive) throws IOException, InterruptedException {
         archiveRenamed(nowUs, archive);
-        try (RandomAccessFile log = new RandomAccessFile(path.toFile(), "rw");
+        // The agent may rename the file meanwhile, and create another.
+        try (PinnedFile pinned = PinnedFile.of(path);
+                RandomAccessFile log = new RandomAccessFile(pinned.path().toFile(), "r");
                 RandomAccessFile index = new RandomAccessFile(index().toFile(), "rw")) {
             stamp(log, index, nowUs);
             long count = index.length() / ENTRY_BYTES;
@@ -52,11 +58,21 @@ record OutputFile(Path path) {
                     archive.add(name(), sink -> forEach(log, index, sink));
                 } finally {
                     // That also happens if the disk has no room for the copy.
-                    long left = removeStart(end(index, count - 1));
-                    index.setLength(0);
-                    index.write(entry(0, left));
+                    discard(pinned, index, end(index, count - 1));
                 }
             }
+        }
+    }
+
+    /** Even if the bytes cannot be freed, they are not archived again. */
+    private void discard(PinnedFile log, RandomAccessFile index, long bytes)
+            throws IOException, InterruptedException {
+        long left = bytes;
+        try {
+            left = removeStart(log.sharedPath().toString(), bytes);
+        } finally {
+            index.setLength(0);
+            index.write(entry(0, left));
         }
     }
 
@@ -88,7 +104,7 @@ record OutputFile(Path path) {
      * goes on appending, so emptying the file could lose a line. ext4 and XFS can remove whole
      * blocks before the end, and other file systems get a hole (fallocate(2)).
      */
-    private long removeStart(long bytes) throws IOException, InterruptedException {
+    private long removeStart(String file, long bytes) throws IOException, InterruptedException {
         long blockBytes = Files.getFileStore(path).getBlockSize();
         long removed = (bytes - 1) / blockBytes * blockBytes;
         if (removed <= 0) {
@@ -96,10 +112,10 @@ record OutputFile(Path path) {
         }
         String length = "--length=" + removed;
         try {
-            SystemPrograms.run("fallocate", "--collapse-range", length, "--", path.toString());
+            SystemPrograms.run("fallocate", "--collapse-range", length, "--", file);
             return bytes - removed;
         } catch (IOException _) {
-            SystemPrograms.run("fallocate", "--punch-hole", length, "--", path.toString());
+            SystemPrograms.run("fallocate", "--punch-hole", length, "--", file);
             return bytes;
         }
     }
@@ -126,7 +142,9 @@ record OutputFile(Path path) {
 
     private static void forEach(RandomAccessFile log, RandomAccessFile index, LogArchive.Sink sink)
             throws IOException {
-        long first = log.length() - MAX_ARCHIVED_BYTES;
+        long archived = index.length() > 0 && time(index, 0) == 0 ? end(index, 0) : 0;
+        long last = end(index, index.length() / ENTRY_BYTES - 1);
+        long first = last - archived > FLOOD_BYTES ? last - KEPT_FLOOD_BYTES : 0;
         for (long i = 0; i < index.length() / ENTRY_BYTES; i++) {
             long timeUs = time(index, i);
             long from = end(index, i - 1);

@@ -33,7 +33,8 @@ final class OutputLogs implements AutoCloseable {
     private final Loop loop =
             new Loop("application-logs", this::watch, () -> PAUSE_MS).onPlatformThread();
     private final AtomicBoolean started = new AtomicBoolean();
-    private @Nullable Poller poller;
+    private final Object waking = new Object();
+    private @Nullable Poller poller; // guarded by waking
     private long lastUs;
 
     OutputLogs(Path directory, LogArchive archive) {
@@ -79,8 +80,10 @@ final class OutputLogs implements AutoCloseable {
         return true;
     }
 
-    private synchronized void use(@Nullable Poller current) {
-        poller = current;
+    private void use(@Nullable Poller current) {
+        synchronized (waking) {
+            poller = current;
+        }
     }
 
     /** A failure for one file, as on a full disk, must not keep the others from being rotated. */
@@ -138,11 +141,13 @@ final class OutputLogs implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
+    public void close() {
         loop.stop();
         try {
-            if (poller != null) {
-                poller.wake();
+            synchronized (waking) {
+                if (poller != null) {
+                    poller.wake();
+                }
             }
         } catch (IOException failed) {
             LOG.warn("cannot stop watching {}: {}", directory, failed.getMessage());

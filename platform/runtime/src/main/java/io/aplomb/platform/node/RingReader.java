@@ -55,15 +55,16 @@ final class RingReader implements Closeable {
         boolean continues =
                 anchor.length > 0
                         && Arrays.equals(read(position - anchor.length, anchor.length), anchor);
-        overrun |= anchor.length > 0 && !continues;
         byte[] text = continues ? readNew() : readAll();
         long afterUs = continues ? 0 : lastUs;
-        List<LogLine> lines =
+        List<LogLine> all =
                 new String(text, StandardCharsets.UTF_8)
                         .lines()
                         .flatMap(line -> LogLine.parse(LogQuery.ACCESS, line).stream())
-                        .filter(line -> line.timeUs() > afterUs)
                         .toList();
+        List<LogLine> lines = all.stream().filter(line -> line.timeUs() > afterUs).toList();
+        // A full file has the last line that was read, unless it has been overwritten.
+        overrun |= afterUs > 0 && !all.isEmpty() && all.size() == lines.size() && file.length() >= RING_BYTES;
         lines.forEach(line -> lastUs = Math.max(lastUs, line.timeUs()));
         if (text.length > 0 || !continues) {
             anchor = Arrays.copyOfRange(text, Math.max(0, text.length - ANCHOR_BYTES), text.length);

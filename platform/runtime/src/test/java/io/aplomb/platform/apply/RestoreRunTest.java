@@ -126,16 +126,16 @@ class RestoreRunTest {
     void restore_betweenTwoBackupsOfFiles_namesWhatNeitherHas_beforeItAsks() throws Exception {
         data.gap = new Gap(60_000, 360_000);
         String lost =
-                "any file that was both created and deleted between 1970-01-01T00:01:00Z and 1970-01-01T00:06:00Z";
+                "files that were created, and then changed or deleted, between 1970-01-01T00:01:00Z and 1970-01-01T00:06:00Z";
         confirmed.remove("web");
 
         assertThatThrownBy(this::restore)
-                .hasMessageContaining(lost + "; --time 1970-01-01T00:01:00Z has no such files");
+                .hasMessageContaining("may lose " + lost);
         assertThat(printed).noneMatch(line -> line.matches(" +the files in .*: as of .*"));
 
         confirmed.add("web");
         restore();
-        assertThat(printed).anyMatch(line -> line.endsWith("except for " + lost + "."));
+        assertThat(printed).anyMatch(line -> line.endsWith("may lack " + lost + "."));
     }
 
     @Test

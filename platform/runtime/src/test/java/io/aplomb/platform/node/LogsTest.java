@@ -3,6 +3,7 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.compile.LogFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -134,6 +135,17 @@ class LogsTest {
     }
 
     @Test
+    void flood_keepsItsEnd_withANote_andFreesTheDisk() throws Exception {
+        Path log = append("web.server.log", ("y".repeat(1_023) + "\n").repeat(40_000) + "last\n");
+
+        try (OutputLogs logs = new OutputLogs(directory, archive())) {
+            assertThat(logs.read(ALL)).map(LogLine::text).endsWith("last");
+            assertThat(logs.read(new LogQuery("web", "", 0, 9, new LogQuery.Filter(Long.MAX_VALUE, "dropped", "", 0, "")))).hasSize(1);
+        }
+        assertThat(SystemPrograms.run("stat", "-c", "%b", log.toString()).strip()).hasSizeLessThan(4);
+    }
+
+    @Test
     void fullArchive_givesUpTheOldestLinesOfTheLargestLog() throws IOException {
         archive().add("quiet", sink -> sink.add(new LogLine(1, "", "rare")));
         for (long timeUs = 2; timeUs < 6; timeUs++) {
@@ -188,7 +200,7 @@ class LogsTest {
             }
             ring[(int) (written % ring.length)] = 0;
             Files.write(file, Arrays.copyOf(ring, (int) Math.min(ring.length, written + 1)));
-            if (round == 7) {
+            if (round == 7 || round == 12) {
                 log.close();
                 log = accessLog(file);
             }

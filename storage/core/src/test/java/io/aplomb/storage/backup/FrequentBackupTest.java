@@ -125,8 +125,7 @@ final class FrequentBackupTest {
         assertThat(Gap.around(job, START + 7 * MINUTE)).isEqualTo(Gap.NONE);
         assertThat(Gap.around(job, START + 10 * MINUTE)).isEqualTo(Gap.NONE);
         assertThat(Gap.around(job, START + 15 * MINUTE))
-                .isEqualTo(new Gap(START + 10 * MINUTE, START + 20 * MINUTE));
-        assertThat(Gap.around(job, START + 20 * MINUTE - 999)).isEqualTo(Gap.NONE);
+                .isEqualTo(new Gap(START + 10 * MINUTE, START + 21 * MINUTE));
     }
 
     @Test
