@@ -55,7 +55,7 @@ record ApiOperation(
     /**
      * An optional query parameter.
      *
-     * @param example an example value, which is also the default
+     * @param example an example value
      */
     record Query(String name, Kind kind, String example, String summary) {}
 
@@ -64,7 +64,9 @@ record ApiOperation(
         /** A positive integer. */
         NUMBER,
         /** A time span: {@code 90s}, {@code 15m}, {@code 24h}, {@code 30d}. */
-        TIME
+        TIME,
+        /** Any text. */
+        TEXT
     }
 
     /** The implementation of an operation. */

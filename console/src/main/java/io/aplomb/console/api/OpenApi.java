@@ -116,7 +116,7 @@ final class OpenApi {
             JsonObject schema = Schemas.simple(query.kind() == Kind.NUMBER ? "integer" : "string");
             if (query.kind() == Kind.NUMBER) {
                 schema.addProperty("minimum", 1);
-            } else {
+            } else if (query.kind() == Kind.TIME) {
                 schema.addProperty("pattern", TimeSpans.PATTERN);
             }
             parameter.add(SCHEMA, schema);

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.DatabaseWorkload;
+import io.aplomb.api.platform.LogSearch;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.ApiOperation.Kind;
 import io.aplomb.console.api.ApiOperation.Query;
@@ -14,6 +15,7 @@ import io.aplomb.console.live.Plots;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** API operations that report the current and past status of the platform. */
 final class PlatformOperations {
@@ -121,7 +123,13 @@ final class PlatformOperations {
                 "/applications/{application}/logs",
                 Role.OPERATOR,
                 "Returns the latest lines of an application's output on all machines.",
-                List.of(new Query("lines", Kind.NUMBER, "200", "number of lines")),
+                List.of(
+                        new Query("lines", Kind.NUMBER, "200", "number of lines"),
+                        new Query("since", Kind.TIME, "14d", "age of the oldest line"),
+                        new Query("until", Kind.TIME, "1s", "age of the newest line"),
+                        new Query("text", Kind.TEXT, "", "part of each line, in any case"),
+                        new Query("status", Kind.TEXT, "", "selects requests by the first digits of their status"),
+                        new Query("slower", Kind.NUMBER, "1000", "selects requests of at least so many milliseconds")),
                 Lines.class,
                 this::applicationLog);
     }
@@ -149,8 +157,18 @@ final class PlatformOperations {
                 "application",
                 name,
                 services.platform().applications().stream().map(ApplicationStatus::name));
-        int lines = call.number("lines", LINES, MAX_LINES);
-        return JsonResponses.reply(new Lines(services.platform().applicationLog(name, lines)));
+        long nowMs = System.currentTimeMillis();
+        Map<String, String> queries = call.queries();
+        LogSearch search =
+                new LogSearch(
+                        name,
+                        call.number("lines", LINES, MAX_LINES),
+                        nowMs - call.time("since", MONTH).toMillis(),
+                        queries.containsKey("until") ? nowMs - call.time("until", DAY).toMillis() : 0,
+                        queries.getOrDefault("text", ""),
+                        queries.getOrDefault("status", ""),
+                        call.number("slower", 0, Integer.MAX_VALUE));
+        return JsonResponses.reply(new Lines(services.platform().applicationLog(search)));
     }
 
     /** Opens an event stream, which ends when the caller logs out or the token is removed. */

@@ -4,6 +4,7 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.DatabaseWorkload;
+import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.PlatformSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,7 +78,7 @@ public interface Platform {
     String history(long fromMs, long toMs, int points) throws IOException;
 
     /** Returns the latest lines of an application's output on all machines, oldest first. */
-    List<String> applicationLog(String application, int lines) throws IOException;
+    List<String> applicationLog(LogSearch search) throws IOException;
 
     /** Returns the statements and the waits for locks of a node's server in a replica set. */
     DatabaseWorkload workload(String database, String node) throws IOException;

@@ -7,14 +7,15 @@ import {may, redraw, state} from './store.js';
 import {t} from './messages.js';
 
 const LINES = 50;
+const FOUND_LINES = 500;
 const REFRESH_MS = 3_000;
 
-const view = {started: false, response: null, logs: new Map()};
+const view = {started: false, response: null, logs: new Map(), searches: new Map()};
 
 /** Renders the page. */
 export function applicationsPage() {
   if (!view.started) {
-    Object.assign(view, {started: true, response: null, logs: new Map()});
+    Object.assign(view, {started: true, response: null, logs: new Map(), searches: new Map()});
     refresh();
   }
   return html`<h1 class="unseen">${t('page.applications')}</h1>${whenLoaded(view.response, ({applications}) =>
@@ -27,7 +28,7 @@ function application(one) {
       ${one.maintenance ? tag('aside', t('application.maintenance')) : nothing}</p>
     ${table([t('application.process'), t('machine'), t('machine.state')], [...one.instances, ...one.workers].map(process))}
     ${table([t('application.job'), t('machine'), t('application.last.run'), t('application.result'), t('application.missed')], one.jobs.map(job))}
-    ${may('operator') ? whenLoaded(view.logs.get(one.name), ({lines}) => log(one.name, lines)) : nothing}</section>`;
+    ${may('operator') ? html`${searchForm(one.name)}${whenLoaded(view.logs.get(one.name), ({lines}) => log(one.name, lines))}` : nothing}</section>`;
 }
 
 function table(titles, rows) {
@@ -55,8 +56,38 @@ function time(ms) {
   return ms === 0 ? t('application.never') : when(ms);
 }
 
+function searchForm(name) {
+  const field = (key, input) => html`<label class="field">${t('search.' + key)}${input}</label>`;
+  return html`<form class="bar search" @submit=${event => search(name, event)}>
+    ${field('text', html`<input name="text" type="search">`)}
+    ${field('since', html`<input name="since" type="datetime-local">`)}
+    ${field('until', html`<input name="until" type="datetime-local">`)}
+    ${field('status', html`<input name="status" size="5" pattern="[1-5]([0-9]{2}|xx)" placeholder="5xx">`)}
+    ${field('slower', html`<input name="slower" type="number" min="1" max="9999999">`)}
+    <button>${t('search')}</button></form>`;
+}
+
+/** The result of a search stays until the next one. An empty form returns to the latest output. */
+async function search(name, event) {
+  event.preventDefault();
+  const age = time => Math.max(1, Math.round((Date.now() - new Date(time)) / 1000)) + 's';
+  const encode = {since: age, until: age, status: status => status.replaceAll('x', '')};
+  const query = new URLSearchParams([...new FormData(event.target)].filter(([, value]) => value !== '').map(([key, value]) => [key, encode[key]?.(value) ?? value]));
+  view.searches.set(name, query.toString());
+  view.logs.delete(name);
+  redraw();
+  await read(name);
+}
+
+async function read(name) {
+  const query = view.searches.get(name) ?? '';
+  const response = await callApi('GET', `${path('applications', name, 'logs')}?${query ? `${query}&lines=${FOUND_LINES}` : 'lines=' + LINES}`).catch(failure => failure);
+  if (query === (view.searches.get(name) ?? '')) view.logs.set(name, response);
+  redraw();
+}
+
 function log(name, lines) {
-  return lines.length === 0 ? nothing
+  return lines.length === 0 ? html`<p class="faint">${t('search.none')}</p>`
     : html`<pre class="log" tabindex="0" role="region" aria-label=${t('application.log', name)}>${lines.toReversed().join('\n')}</pre>`;
 }
 
@@ -69,8 +100,7 @@ async function refresh() {
     view.response = await callApi('GET', '/applications').catch(failure => failure);
     redraw();
     for (const {name} of (may('operator') && view.response.applications) || []) {
-      view.logs.set(name, await callApi('GET', `${path('applications', name, 'logs')}?lines=${LINES}`).catch(failure => failure));
-      redraw();
+      if (!view.searches.get(name)) await read(name);
     }
   }
   setTimeout(refresh, REFRESH_MS);

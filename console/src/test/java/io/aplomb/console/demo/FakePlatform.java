@@ -9,6 +9,7 @@ import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.DatabaseWorkload.ClientSession;
 import io.aplomb.api.platform.DatabaseWorkload.LockWait;
 import io.aplomb.api.platform.DatabaseWorkload.StatementStatistics;
+import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
@@ -93,8 +94,10 @@ public final class FakePlatform implements Platform {
     }
 
     @Override
-    public List<String> applicationLog(String application, int lines) {
-        return List.of("balancer-1 server-8080: <b>started</b>");
+    public List<String> applicationLog(LogSearch search) {
+        return search.text().isEmpty()
+                ? List.of("balancer-1 server-8080: <b>started</b>")
+                : List.of("found %s, %s, %d".formatted(search.text(), search.status(), search.minMs()));
     }
 
     @Override

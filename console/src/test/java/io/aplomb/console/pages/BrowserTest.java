@@ -251,6 +251,12 @@ class BrowserTest {
         browser.until("the log", () -> browser.text("main").contains("<b>started</b>"));
         assertThat(browser.text("main"))
                 .contains("Release 7", "maintenance page", "exited with status 2", "succeeded");
+
+        browser.fill("input[name=text]", "a&b");
+        browser.fill("input[name=status]", "5xx");
+        browser.fill("input[name=slower]", "250");
+        browser.press("Search the log");
+        browser.await("found a&b, 5, 250");
         assertThat(browser.problems()).isEmpty();
     }
 

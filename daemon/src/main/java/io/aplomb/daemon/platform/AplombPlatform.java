@@ -7,6 +7,7 @@ import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.DatabaseWorkload;
+import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
@@ -386,12 +387,12 @@ public final class AplombPlatform implements Platform {
     }
 
     @Override
-    public List<String> applicationLog(String application, int lines) throws IOException {
+    public List<String> applicationLog(LogSearch search) throws IOException {
         return List.of(
                 nodeClient.call(
                         ApplicationQueries.node(snapshot()).orElse(self),
                         ApplicationQueries.LOG,
-                        new ApplicationQueries.LogRequest(application, lines)));
+                        search));
     }
 
     @Override

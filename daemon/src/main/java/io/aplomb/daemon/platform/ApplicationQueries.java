@@ -4,6 +4,7 @@ import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
@@ -17,8 +18,8 @@ public final class ApplicationQueries {
             new Operation<>("applications.status", Empty.class, ApplicationStatus[].class);
 
     /** The request for an application's last lines from all machines, the oldest first. */
-    public static final Operation<LogRequest, String[]> LOG =
-            new Operation<>("applications.log", LogRequest.class, String[].class);
+    public static final Operation<LogSearch, String[]> LOG =
+            new Operation<>("applications.log", LogSearch.class, String[].class);
 
     /** The request for the history of the load, as the JSON of {@code aplomb history}. */
     public static final Operation<Period, String> HISTORY =
@@ -26,9 +27,6 @@ public final class ApplicationQueries {
 
     /** The argument of {@link #HISTORY}, in milliseconds since the epoch. */
     public record Period(long fromMs, long toMs, int points) {}
-
-    /** The argument of {@link #LOG}. */
-    public record LogRequest(String application, int lines) {}
 
     private ApplicationQueries() {}
 

@@ -61,7 +61,7 @@ final class AppLogs {
                         slowerMs(command),
                         command.has(AppSpec.CHECKS) || source.equals(LogQuery.ACCESS)
                                 ? ""
-                                : checkPath(instances));
+                                : LogQuery.Filter.checkPath(instances));
         long sinceUs = TimeUnit.MILLISECONDS.toMicros(sinceMs);
         print(new LogQuery(application, source, sinceUs, lines(command), filter));
         if (seenUs.isEmpty()) {
@@ -107,15 +107,6 @@ final class AppLogs {
         return Math.round(
                 Double.parseDouble(text.replaceAll("[ms]", ""))
                         * (text.endsWith("ms") ? 1 : 1_000));
-    }
-
-    /** Visitors request the top page too, so its lines cannot be told from those of the checks. */
-    private static String checkPath(List<Instance> instances) {
-        return instances.stream()
-                .map(each -> Instance.target(each.health()))
-                .filter(path -> path.length() > 1)
-                .findFirst()
-                .orElse("");
     }
 
     private void print(LogQuery query) throws IOException {

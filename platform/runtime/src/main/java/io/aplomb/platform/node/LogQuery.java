@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.usage.LoggedRequest;
 import java.util.List;
 import java.util.Objects;
@@ -38,6 +39,16 @@ public record LogQuery(String application, String source, long afterUs, int line
     public record Filter(long untilUs, String text, String status, long minMs, String checkPath) {
         /** The filter that accepts every line. */
         public static final Filter NONE = new Filter(Long.MAX_VALUE, "", "", 0, "");
+
+        /** Returns the path to leave out. Visitors request the top page too, so that stays. */
+        public static String checkPath(List<Instance> instances) {
+            return instances.stream()
+                    .filter(each -> !each.isFileServer())
+                    .map(each -> Instance.target(each.health()))
+                    .filter(path -> path.length() > 1)
+                    .findFirst()
+                    .orElse("");
+        }
 
         /** Returns the test of a line's text. */
         Predicate<String> compile() {

@@ -1,6 +1,7 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ServiceOverview;
@@ -12,6 +13,7 @@ import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.platform.ApplicationQueries;
 import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.entry.EntryReports;
 import io.aplomb.platform.model.Platform;
@@ -108,14 +110,26 @@ public final class StatusService implements DaemonService {
         }
     }
 
-    private static String[] log(DaemonContext daemon, ApplicationQueries.LogRequest request)
+    private static String[] log(DaemonContext daemon, LogSearch request)
             throws IOException {
-        LogQuery query = new LogQuery(request.application(), "", 0, request.lines());
+        ClusterState state = new JournalStore(daemon.state(), daemon.node()).node().state();
+        boolean isOfRequests = !request.status().isEmpty() || request.minMs() > 0;
+        LogQuery query =
+                new LogQuery(
+                        request.application(),
+                        isOfRequests ? LogQuery.ACCESS : "",
+                        1_000 * request.sinceMs(),
+                        request.lines(),
+                        new LogQuery.Filter(
+                                request.untilMs() == 0 ? Long.MAX_VALUE : 1_000 * request.untilMs(),
+                                request.text(),
+                                request.status(),
+                                request.minMs(),
+                                LogQuery.Filter.checkPath(Instance.of(state.cib(), request.application()))));
         List<Map.Entry<Long, String>> lines = new ArrayList<>();
         for (MachineStatus machine : daemon.snapshots().take().machines()) {
             if (machine.reachable()) {
-                new ApplicationClient(daemon.pooled(), machine.name())
-                        .logs(query)
+                query.filtered(new ApplicationClient(daemon.transport(), machine.name()).logs(query))
                         .forEach(it ->
                                 lines.add(Map.entry(it.timeUs(), it.labeled(machine.name()))));
             }
