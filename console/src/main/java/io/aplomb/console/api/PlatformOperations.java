@@ -128,8 +128,16 @@ final class PlatformOperations {
                         new Query("since", Kind.TIME, "14d", "age of the oldest line"),
                         new Query("until", Kind.TIME, "1s", "age of the newest line"),
                         new Query("text", Kind.TEXT, "", "part of each line, in any case"),
-                        new Query("status", Kind.TEXT, "", "selects requests by the first digits of their status"),
-                        new Query("slower", Kind.NUMBER, "1000", "selects requests of at least so many milliseconds")),
+                        new Query(
+                                "status",
+                                Kind.TEXT,
+                                "",
+                                "selects requests by the first digits of their status"),
+                        new Query(
+                                "slower",
+                                Kind.NUMBER,
+                                "1000",
+                                "selects requests of at least so many milliseconds")),
                 Lines.class,
                 this::applicationLog);
     }
@@ -164,7 +172,9 @@ final class PlatformOperations {
                         name,
                         call.number("lines", LINES, MAX_LINES),
                         nowMs - call.time("since", MONTH).toMillis(),
-                        queries.containsKey("until") ? nowMs - call.time("until", DAY).toMillis() : 0,
+                        queries.containsKey("until")
+                                ? nowMs - call.time("until", DAY).toMillis()
+                                : 0,
                         queries.getOrDefault("text", ""),
                         queries.getOrDefault("status", ""),
                         call.number("slower", 0, Integer.MAX_VALUE));

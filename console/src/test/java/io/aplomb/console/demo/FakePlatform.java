@@ -97,7 +97,9 @@ public final class FakePlatform implements Platform {
     public List<String> applicationLog(LogSearch search) {
         return search.text().isEmpty()
                 ? List.of("balancer-1 server-8080: <b>started</b>")
-                : List.of("found %s, %s, %d".formatted(search.text(), search.status(), search.minMs()));
+                : List.of(
+                        "found %s, %s, %d"
+                                .formatted(search.text(), search.status(), search.minMs()));
     }
 
     @Override

@@ -337,7 +337,8 @@ class BrowserTest {
         browser.key(Keys.ENTER);
         browser.until("the reason", () -> browser.text("dialog [role=alert]").contains("letters"));
 
-        assertThat(browser.run("return document.querySelector('dialog input').value")).isEqualTo("two words");
+        assertThat(browser.run("return document.querySelector('dialog input').value"))
+                .isEqualTo("two words");
         browser.until("the attempt", () -> browser.text("main").contains("POST /tokens"));
     }
 

@@ -135,7 +135,8 @@ public final class UsageTotals implements Consumer<Usage> {
                     summary == Metric.Summary.RATE
                             ? totals[point] * 1_000 / coveredMs[point]
                             : totals[point];
-            if (Double.isNaN(value) || (summary == Metric.Summary.RATE && coveredMs[point] < MIN_RATE_MS)) {
+            if (Double.isNaN(value)
+                    || (summary == Metric.Summary.RATE && coveredMs[point] < MIN_RATE_MS)) {
                 values.add(null);
             } else {
                 values.add(

@@ -85,8 +85,11 @@ public final class Production {
     public Map<String, List<String>> frequentPages() {
         Map<String, List<String>> pages = new HashMap<>();
         for (Application application : site.applications()) {
-            long sinceUs = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now().minus(Duration.ofDays(3)));
-            LogQuery query = new LogQuery(application.name(), LogQuery.ACCESS, sinceUs, LogQuery.MAX_LINES);
+            long sinceUs =
+                    ChronoUnit.MICROS.between(
+                            Instant.EPOCH, Instant.now().minus(Duration.ofDays(3)));
+            LogQuery query =
+                    new LogQuery(application.name(), LogQuery.ACCESS, sinceUs, LogQuery.MAX_LINES);
             List<String> lines = new ArrayList<>();
             nodes.forEach((node, client) -> {
                 try {

@@ -116,7 +116,11 @@ final class Sampler {
     }
 
     synchronized int applications() {
-        return (int) resources.values().stream().filter(it -> it.kind() == Part.Kind.APPLICATION).distinct().count();
+        return (int)
+                resources.values().stream()
+                        .filter(it -> it.kind() == Part.Kind.APPLICATION)
+                        .distinct()
+                        .count();
     }
 
     void sampleSlowly(ClusterNode node) throws IOException {
@@ -143,7 +147,8 @@ final class Sampler {
         double seconds = operations.of("time of " + set, SystemClock.nowMs()).orElse(0) / 1e3;
         recorder.record(usage -> {
             usage.add(part, Metric.CONNECTIONS, (double) activity.connections());
-            grown.ifPresent(count -> usage.add(part, Metric.OPERATIONS, count / Math.max(1, seconds)));
+            grown.ifPresent(
+                    count -> usage.add(part, Metric.OPERATIONS, count / Math.max(1, seconds)));
             if (lagMs >= 0) {
                 usage.add(part, Metric.LAG, (double) lagMs);
             }

@@ -88,7 +88,9 @@ public record LogQuery(String application, String source, long afterUs, int line
     public List<LogLine> filtered(List<LogLine> response) {
         Predicate<String> wanted = filter.compile();
         return response.stream()
-                .filter(it -> it.source().equals(NOTE) || (it.timeUs() <= filter.untilUs && wanted.test(it.text())))
+                .filter(it ->
+                        it.source().equals(NOTE)
+                                || (it.timeUs() <= filter.untilUs && wanted.test(it.text())))
                 .toList();
     }
 

@@ -72,6 +72,7 @@ final class NewestLines {
         String note = "the search has stopped at this time; continue with --until";
         return stoppedUs == 0
                 ? found.toList()
-                : Stream.concat(Stream.of(new LogLine(stoppedUs, LogQuery.NOTE, note)), found).toList();
+                : Stream.concat(Stream.of(new LogLine(stoppedUs, LogQuery.NOTE, note)), found)
+                        .toList();
     }
 }

@@ -64,7 +64,11 @@ final class RingReader implements Closeable {
                         .toList();
         List<LogLine> lines = all.stream().filter(line -> line.timeUs() > afterUs).toList();
         // A full file has the last line that was read, unless it has been overwritten.
-        overrun |= afterUs > 0 && !all.isEmpty() && all.size() == lines.size() && file.length() >= RING_BYTES;
+        overrun |=
+                afterUs > 0
+                        && !all.isEmpty()
+                        && all.size() == lines.size()
+                        && file.length() >= RING_BYTES;
         lines.forEach(line -> lastUs = Math.max(lastUs, line.timeUs()));
         if (text.length > 0 || !continues) {
             anchor = Arrays.copyOfRange(text, Math.max(0, text.length - ANCHOR_BYTES), text.length);

@@ -110,8 +110,7 @@ public final class StatusService implements DaemonService {
         }
     }
 
-    private static String[] log(DaemonContext daemon, LogSearch request)
-            throws IOException {
+    private static String[] log(DaemonContext daemon, LogSearch request) throws IOException {
         ClusterState state = new JournalStore(daemon.state(), daemon.node()).node().state();
         boolean isOfRequests = !request.status().isEmpty() || request.minMs() > 0;
         LogQuery query =
@@ -125,11 +124,14 @@ public final class StatusService implements DaemonService {
                                 request.text(),
                                 request.status(),
                                 request.minMs(),
-                                LogQuery.Filter.checkPath(Instance.of(state.cib(), request.application()))));
+                                LogQuery.Filter.checkPath(
+                                        Instance.of(state.cib(), request.application()))));
         List<Map.Entry<Long, String>> lines = new ArrayList<>();
         for (MachineStatus machine : daemon.snapshots().take().machines()) {
             if (machine.reachable()) {
-                query.filtered(new ApplicationClient(daemon.transport(), machine.name()).logs(query))
+                query.filtered(
+                                new ApplicationClient(daemon.transport(), machine.name())
+                                        .logs(query))
                         .forEach(it ->
                                 lines.add(Map.entry(it.timeUs(), it.labeled(machine.name()))));
             }

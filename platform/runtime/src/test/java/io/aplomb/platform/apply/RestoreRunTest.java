@@ -129,8 +129,7 @@ class RestoreRunTest {
                 "files that were created, and then changed or deleted, between 1970-01-01T00:01:00Z and 1970-01-01T00:06:00Z";
         confirmed.remove("web");
 
-        assertThatThrownBy(this::restore)
-                .hasMessageContaining("may lose " + lost);
+        assertThatThrownBy(this::restore).hasMessageContaining("may lose " + lost);
         assertThat(printed).noneMatch(line -> line.matches(" +the files in .*: as of .*"));
 
         confirmed.add("web");

@@ -140,9 +140,19 @@ class LogsTest {
 
         try (OutputLogs logs = new OutputLogs(directory, archive())) {
             assertThat(logs.read(ALL)).map(LogLine::text).endsWith("last");
-            assertThat(logs.read(new LogQuery("web", "", 0, 9, new LogQuery.Filter(Long.MAX_VALUE, "dropped", "", 0, "")))).hasSize(1);
+            assertThat(
+                            logs.read(
+                                    new LogQuery(
+                                            "web",
+                                            "",
+                                            0,
+                                            9,
+                                            new LogQuery.Filter(
+                                                    Long.MAX_VALUE, "dropped", "", 0, ""))))
+                    .hasSize(1);
         }
-        assertThat(SystemPrograms.run("stat", "-c", "%b", log.toString()).strip()).hasSizeLessThan(4);
+        assertThat(SystemPrograms.run("stat", "-c", "%b", log.toString()).strip())
+                .hasSizeLessThan(4);
     }
 
     @Test
