@@ -26,7 +26,7 @@ function application(one) {
   return html`<section><h2>${one.name}</h2>
     <p>${one.release === 0 ? t('application.rollout') : html`${t('application.release', one.release)}, ${when(one.releasedAtMs)}`}
       ${one.maintenance ? tag('aside', t('application.maintenance')) : nothing}</p>
-    ${table([t('application.process'), t('machine'), t('machine.state')], [...one.instances, ...one.workers].map(process))}
+    ${table([t('application.process'), t('machine.state'), t('machine')], [...one.instances, ...one.workers].map(process))}
     ${table([t('application.job'), t('machine'), t('application.last.run'), t('application.result'), t('application.missed')], one.jobs.map(job))}
     ${may('operator') ? html`${searchForm(one.name)}${whenLoaded(view.logs.get(one.name), ({lines}) => log(one.name, lines))}` : nothing}</section>`;
 }
@@ -39,7 +39,7 @@ function table(titles, rows) {
 
 function process({id, nodes, role, trouble}) {
   const status = role === 'Started' ? tag('up', t('application.running')) : tag(trouble ? 'down' : 'idle', t('application.stopped'));
-  return [id, nodes.join(', '), html`${status} <span class="faint">${trouble}</span>`];
+  return [id, html`${status} <span class="faint">${trouble}</span>`, nodes.join(', ')];
 }
 
 function job(one) {

@@ -80,7 +80,7 @@ public final class UsageText {
 
     private static String label(UsageReport.Series series) {
         return switch (series.metric()) {
-            case DISK_USED -> "disk " + series.part().name();
+            case DISK_USED -> "disk " + series.part().name().replaceFirst(".{4,}(.{16})", "...$1");
             case MEMORY_USED -> "memory";
             case MEMORY_KILLS -> "out of memory";
             default -> series.metric().name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -133,7 +133,8 @@ public final class UsageText {
         return switch (unit) {
             case PERCENT -> number + " %";
             case BYTES -> Amounts.size((long) value);
-            case BYTES_PER_SECOND -> Amounts.size((long) value) + "/s";
+            case BYTES_PER_SECOND ->
+                    String.format(Locale.ROOT, "%.0f KiB/s", Math.ceil(value / 1_024));
             case PER_SECOND -> number + "/s";
             case MILLISECONDS -> number + " ms";
             case NUMBER -> number;

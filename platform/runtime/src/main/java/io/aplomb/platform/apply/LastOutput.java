@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.doctor.check.RefusedWrites;
 import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.node.LogLine;
 import io.aplomb.platform.node.LogQuery;
@@ -85,11 +86,13 @@ record LastOutput(Cluster cluster, String application, Definition definition) {
     }
 
     private List<String> read(String machine, String source) {
+        String checkPath = LogQuery.Filter.checkPath(List.of(Instance.of(definition)));
+        LogQuery.Filter withoutChecks = new LogQuery.Filter(Long.MAX_VALUE, "", "", 0, checkPath);
         try {
             return cluster
                     .machine(machine)
                     .applications()
-                    .logs(new LogQuery(application, source, 0, LINES_READ))
+                    .logs(new LogQuery(application, source, 0, LINES_READ, withoutChecks))
                     .stream()
                     .filter(line -> line.source().equals(source))
                     .map(LogLine::printable)

@@ -91,7 +91,12 @@ final class Sampler {
         }
         Background.all(state.cib()).stream()
                 .filter(each -> !each.isJob())
-                .forEach(each -> resources.put(each.id(), new Part(Part.Kind.WORKER, each.id())));
+                .forEach(each -> resources.put(each.id(), worker(each.id())));
+    }
+
+    /** The resource {@code web.worker-mail.node1.2} belongs to {@code web.worker-mail}. */
+    private static Part worker(String resource) {
+        return new Part(Part.Kind.WORKER, resource.replaceFirst("^([^.]*\\.[^.]*).*", "$1"));
     }
 
     private List<ProcessMeter.Program> programs(ClusterNode node) throws IOException {

@@ -134,6 +134,12 @@ public final class StatusService implements DaemonService {
                                         .logs(query))
                         .forEach(it ->
                                 lines.add(Map.entry(it.timeUs(), it.labeled(machine.name()))));
+            } else {
+                lines.add(
+                        Map.entry(
+                                Long.MAX_VALUE,
+                                "The lines of %s are missing, because it does not answer."
+                                        .formatted(machine.name())));
             }
         }
         return lines.stream()
