@@ -207,11 +207,15 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** Returns the rows of a statement. */
+    /** Returns the rows of a statement, or of the first of several statements that has rows. */
     List<Row> query(String sql) throws IOException {
         try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
-            return statement.execute(sql) ? read(statement.getResultSet()) : List.of();
+            boolean hasRows = statement.execute(sql);
+            while (!hasRows && statement.getUpdateCount() != -1) {
+                hasRows = statement.getMoreResults();
+            }
+            return hasRows ? read(statement.getResultSet()) : List.of();
         } catch (SQLException failed) {
             throw converted(failed);
         }

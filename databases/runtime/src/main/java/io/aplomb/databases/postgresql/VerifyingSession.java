@@ -26,13 +26,16 @@ final class VerifyingSession implements AutoCloseable {
     /** The longest time for which another session waits, apart from the interval of the checks. */
     private static final long GRACE_MS = 400;
 
-    /** Makes the text of a value independent of each server's configuration. */
-    private static final String BEGIN =
+    /**
+     * Makes the text of a value independent of each server's configuration. If an owner's function
+     * changes one of these, the rollback restores it.
+     */
+    private static final String SETTINGS =
             """
-            BEGIN READ ONLY; SET LOCAL bytea_output = hex; SET LOCAL extra_float_digits = 3;
-            SET LOCAL IntervalStyle = postgres; SET LOCAL DateStyle = 'ISO, YMD'; SET LOCAL TimeZone = UTC;
-            SET LOCAL lc_monetary = 'C'; SET LOCAL quote_all_identifiers = off;
-            SET LOCAL enable_seqscan = off; SET LOCAL enable_tidscan = on; SET LOCAL max_parallel_workers_per_gather = 0
+            SET bytea_output = hex; SET extra_float_digits = 3;
+            SET IntervalStyle = postgres; SET DateStyle = 'ISO, YMD'; SET TimeZone = UTC;
+            SET lc_monetary = 'C'; SET quote_all_identifiers = off;
+            SET enable_seqscan = off; SET enable_tidscan = on; SET max_parallel_workers_per_gather = 0
             """;
 
     private final String node;
@@ -62,12 +65,12 @@ final class VerifyingSession implements AutoCloseable {
     List<Session.Row> rows(String wanted, String query) throws IOException {
         try {
             Session current = connected(wanted);
-            current.execute(BEGIN);
             yielded = false;
             busySinceMs = SystemClock.nowMs();
-            List<Session.Row> rows = current.rowsWithin(Duration.ofHours(12), query);
+            List<Session.Row> rows =
+                    current.rowsWithin(
+                            Duration.ofHours(12), "BEGIN READ ONLY; " + query + "; ROLLBACK");
             busySinceMs = 0;
-            current.execute("ROLLBACK");
             return rows;
         } catch (IOException failed) {
             disconnect();
@@ -114,6 +117,7 @@ final class VerifyingSession implements AutoCloseable {
         Session opened = instance.connect(ROLE, wanted, Session.TIMEOUT);
         session = opened;
         database = wanted;
+        opened.execute(SETTINGS);
         pid = Long.parseLong(opened.text("SELECT pg_backend_pid()"));
         if (closed) {
             throw new IOException("the verification has ended");

@@ -39,6 +39,9 @@ public final class Comparison {
 
     private static final long PROGRESS_INTERVAL_MS = 5_000;
 
+    /** The approximate time that even an empty table takes. */
+    private static final long TABLE_MS = 10;
+
     private final Copy primary;
     private final Copy own;
     private final Limits limits;
@@ -53,6 +56,7 @@ public final class Comparison {
     private long changingRows;
     private long readBytes;
     private long totalBytes;
+    private int tablesLeft;
     private long reportedMs;
     private String work = "";
 
@@ -155,7 +159,9 @@ public final class Comparison {
         names.addAll(found.keySet());
         names.removeAll(done);
         done.addAll(names);
+        tablesLeft = names.size();
         for (String name : names) {
+            tablesLeft--;
             Table table = expected.get(name);
             Table copy = found.get(name);
             if (table != null && !table.exclusion().isEmpty()) {
@@ -297,10 +303,18 @@ public final class Comparison {
         long elapsedMs = (System.nanoTime() - startNs) / 1_000_000;
         if (elapsedMs - reportedMs >= PROGRESS_INTERVAL_MS) {
             reportedMs = elapsedMs;
-            String amount =
-                    readBytes == 0 ? "" : "; " + Amounts.progress(readBytes, totalBytes, elapsedMs);
-            observer.progress("%s: %s%s".formatted(own.node(), work, amount));
+            observer.progress("%s: %s%s".formatted(own.node(), work, amount(elapsedMs)));
         }
+    }
+
+    /** The bytes give no estimate of the time if most of it goes to many small tables. */
+    private String amount(long elapsedMs) {
+        long bytesLeft = Math.max(0, totalBytes - readBytes);
+        if (tablesLeft * TABLE_MS
+                > Math.max(PROGRESS_INTERVAL_MS, bytesLeft * 1_000 / limits.bytesPerSecond())) {
+            return "; %d tables left".formatted(tablesLeft);
+        }
+        return readBytes == 0 ? "" : "; " + Amounts.progress(readBytes, totalBytes, elapsedMs);
     }
 
     private final class Servers implements TableComparison.Pair {
