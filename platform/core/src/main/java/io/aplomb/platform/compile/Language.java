@@ -1,6 +1,7 @@
 package io.aplomb.platform.compile;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,9 +50,12 @@ public enum Language {
                 .findFirst();
     }
 
-    /** Returns the package whose version is the one that Debian installs. */
-    public String debianPackage() {
-        return debianPackage;
+    /**
+     * Returns the packages whose version is the one that Debian installs. A new machine has Python
+     * itself, and gets only its further package.
+     */
+    public List<String> debianPackages() {
+        return this == PYTHON ? List.of(debianPackage, "python3-venv") : List.of(debianPackage);
     }
 
     /** Returns whether a version of that package satisfies a sign, as far as it shows. */

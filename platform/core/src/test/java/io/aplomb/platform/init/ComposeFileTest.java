@@ -259,6 +259,20 @@ class ComposeFileTest {
     }
 
     @Test
+    void tokens_areNotCopied_andAWorkersOtherValueIsNamed() {
+        Inferred inferred =
+                convert(
+                        shop(
+                                        "environment: {API_TOKEN: hunter1, REMOTE: 'https://hunter2@git.example/a', BASIC_AUTH: 'a:hunter3'}")
+                                + "  pay: {image: shop, command: pay, environment: {API_TOKEN: hunter4}}\n",
+                        Map.of());
+
+        assertThat(FakeProject.file(inferred)).doesNotContain("hunter");
+        assertThat(inferred.notes())
+                .anyMatch(note -> note.contains("left out: this value of API_TOKEN"));
+    }
+
+    @Test
     void whatIsLeftOut_isNamedWithItsLine() {
         Inferred inferred =
                 convert(

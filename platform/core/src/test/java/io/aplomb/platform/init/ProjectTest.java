@@ -47,6 +47,37 @@ class ProjectTest {
     }
 
     @Test
+    void procfile_runsWithoutYarnAndPnpm_whichOnlyTheBuildHas() {
+        Inferred inferred =
+                read(
+                        Map.of(
+                                "package.json",
+                                "{\"scripts\": {\"mail\": \"node mail\"}, \"dependencies\": {\"knex\": \"^3\"}}",
+                                "yarn.lock",
+                                "",
+                                "Procfile",
+                                "web: yarn start\nrelease: pnpm exec knex migrate:latest && yarn mail\nmail: Q=1 yarn run mail --all\n"));
+
+        assertThat(errors.hasErrors()).isFalse();
+        assertThat(FakeProject.file(inferred))
+                .contains(
+                        "command: npm run start ",
+                        "knex migrate:latest && npm run mail",
+                        "Q=1 npm run mail -- --all")
+                .doesNotContain("pnpm");
+    }
+
+    @Test
+    void strapi_whoseProcfileReplacesTheInstaller_isRefused() {
+        Map<String, String> files = usual("Strapi");
+        files.put("Procfile", "web: npm start\nrelease: node seed.js\n");
+
+        Inferred _ = read(files);
+
+        assertThat(errors.render()).contains("Procfile:", "first visitor");
+    }
+
+    @Test
     void recipesOfTheManual_areWhatTheRulesWrite() throws IOException {
         Path page = ProjectDirectory.root().resolve("docs/guides/recipes.md");
         String expected = Files.readString(page);

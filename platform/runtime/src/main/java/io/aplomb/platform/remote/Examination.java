@@ -114,7 +114,9 @@ public record Examination(Desired desired, RemoteSite site, boolean rebuild) {
                 requirement
                         .language()
                         .flatMap(language ->
-                                offer.installed(language.debianPackage())
+                                language.debianPackages().stream()
+                                        .flatMap(name -> offer.installed(name).stream())
+                                        .findFirst()
                                         .map(version -> language.isSatisfied(sign, version)));
         if (isOffered.isPresent()) {
             return isOffered.get();

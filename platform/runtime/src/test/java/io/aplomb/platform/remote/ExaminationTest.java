@@ -100,6 +100,11 @@ class ExaminationTest {
         assertThat(obstacles(npm, "Inst nodejs (18.20.4+dfsg-1 Debian:12 [amd64])"))
                 .containsExactly(refusal);
 
+        describe(PLAIN + ", packages: python3-venv, requires: python3 >= 3.12", "");
+        String venv = "candidate python3-venv 3";
+        assertThat(obstacles(venv, "Inst python3-venv (3.13.5-1 Debian:13)")).isEmpty();
+        assertThat(obstacles(venv, "Inst python3-venv (3.11.2-1+b1 Debian:12)")).hasSize(1);
+
         describe(PLAIN + ", packages: default-jdk-headless, requires: java >= 21", "");
         String java = "candidate default-jdk-headless 2";
         assertThat(obstacles(java, "Inst default-jdk-headless (2:1.21-76 Debian:13)")).isEmpty();

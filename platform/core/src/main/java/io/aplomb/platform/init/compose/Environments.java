@@ -6,9 +6,11 @@ import io.aplomb.platform.init.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -34,6 +36,9 @@ final class Environments {
     private final Set<StoreReferences> named = new HashSet<>();
     private final Map<String, Setting> common = new LinkedHashMap<>();
     private final Map<String, Map<String, Setting>> byService = new HashMap<>();
+
+    /** The texts of the settings before their secrets were hidden. */
+    private final Map<Setting, String> originals = new IdentityHashMap<>();
 
     Environments(Inferred inferred, List<StoreReferences> stores) {
         this.inferred = inferred;
@@ -71,7 +76,8 @@ final class Environments {
         variables(service)
                 .forEach((name, value) -> {
                     Setting usual = common.get(name);
-                    if (usual != null && usual.text().equals(value.text())) {
+                    if (usual != null
+                            && Objects.equals(originals.get(usual), originals.get(value))) {
                         return;
                     } else if (!Marks.isIn(value.text())) {
                         assignments.add(ShellQuoting.quoted(name + "=" + value.text()));
@@ -122,8 +128,12 @@ final class Environments {
                         variables.putAll(changed);
                     });
         }
-        variables.replaceAll(
-                (name, value) -> value.with(Passwords.hidden(name, withSite(name, value.text()))));
+        variables.replaceAll((name, value) -> {
+            String original = withSite(name, value.text());
+            Setting hidden = value.with(Passwords.hidden(name, original));
+            originals.put(hidden, original);
+            return hidden;
+        });
         variables.forEach((name, value) -> {
             if (!name.matches("[A-Za-z_]\\w*")) {
                 service.element()

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 final class Passwords {
     private static final Pattern SECRET_NAME =
             Pattern.compile(
-                    "PASSW(OR)?D|PASSPHRASE|SECRET|APIKEY|CREDENTIALS|(^|_)(KEY|TOKEN)_"
+                    "PASSW(OR)?D|PASSPHRASE|SECRET|APIKEY|CREDENTIALS|BASIC_AUTH$|(^|_)(KEY|TOKEN)_"
                             + "|(^|_)(PASS|PWD?|TOKENS?|KEYS?|SALT|PEPPER|SUPERUSER|WEBHOOK(_URL)?)(_?[0-9]*)$");
 
     /** The last words of a name that only describes a secret. */
@@ -29,6 +29,8 @@ final class Passwords {
                     "(?i)(?<=://)([^\\s:/@]{0,256}+:)([^\\s/]{1,1024})(?=@)"
                             + "|((?:password|pwd|secret|token|api[_-]?key)(?:=|\"\\s?:\\s?\")|--(?:password|token|secret) )"
                             + "('[^']{1,1024}'|\"[^\"]{1,1024}\"|[^\\s;&\"']{1,1024})");
+
+    private static final Pattern TOKEN_AS_USER = Pattern.compile("https?://[^\\s:/@]{1,1024}+@");
 
     private Passwords() {}
 
@@ -59,7 +61,7 @@ final class Passwords {
             // A mail server may need no password, but an empty key would let anybody forge a
             // session.
             return OWN_KEY.matcher(name).matches() ? Marks.random(name) : "";
-        } else if (isSecret(name, value) || isUnwritable(value)) {
+        } else if (isSecret(name, value) || isUnwritable(value) || hasTokenAsUser(value)) {
             return Marks.asked(name);
         }
         int[] count = {0};
@@ -75,6 +77,11 @@ final class Passwords {
                                                             + "-password"
                                                             + (count[0]++ == 0 ? "" : count[0])));
                 });
+    }
+
+    /** Git servers and Sentry take a token as the user of a URL. */
+    private static boolean hasTokenAsUser(String value) {
+        return !Marks.isIn(value) && TOKEN_AS_USER.matcher(value).find();
     }
 
     /** Only a secret can hold a line break, or the text of a reference to a secret. */

@@ -25,6 +25,11 @@ record Procfile(Inferred inferred, Facts facts, Diagnostics errors) {
             Pattern.compile(
                     "(?!(cd|exec|export|set|if|for|while|umask|ulimit|env|npm|node|bundle|java|php|sh|bash)\\s)\\w[\\w.-]*+(=|\\s|$)");
 
+    /** A call of a package manager that only the build has, with its first argument. */
+    private static final Pattern MANAGER =
+            Pattern.compile(
+                    "(?<=^|[;&|=\\s])(?:yarn|pnpm)(?: +(?:run|exec))? +(\\S+?)(?=$|[;&|\\s])( +(?=[^\\s;&|]))?");
+
     private static final Pattern SCHEDULER =
             Pattern.compile("(?i)(?<![a-z])(clock|cron|schedul|beat)");
 
@@ -43,11 +48,32 @@ record Procfile(Inferred inferred, Facts facts, Diagnostics errors) {
                     errors.error(
                             at, 0, "'%s' appears twice".formatted(name), "remove or rename one");
                 }
-                add(name, process.group(2), at);
+                add(name, withNpm(process.group(2), at), at);
             } else if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
                 errors.error(at, 0, "this line is not NAME: COMMAND");
             }
         }
+    }
+
+    /** npm runs the same scripts, and the programs of the dependencies are in PATH. */
+    private String withNpm(String command, SourcePosition at) {
+        return MANAGER.matcher(command)
+                .replaceAll(call -> {
+                    String name = call.group(1);
+                    if (name.matches("-.*|workspaces?|dlx|install")) {
+                        errors.error(
+                                at,
+                                0,
+                                "only the build has Yarn and pnpm",
+                                "write this command with npm");
+                    }
+                    String script = "\"" + Pattern.quote(name) + "\"\\s*:\\s*\"[^\\^~\\d*]";
+                    boolean hasArguments = call.group(2) != null;
+                    return Matcher.quoteReplacement(
+                            name.equals("start") || facts.find("package.json", script).isPresent()
+                                    ? "npm run " + name + (hasArguments ? " -- " : "")
+                                    : name + (hasArguments ? " " : ""));
+                });
     }
 
     private void add(String name, String command, SourcePosition at) {

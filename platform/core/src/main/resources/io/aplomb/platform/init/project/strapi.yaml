@@ -26,6 +26,11 @@ rules:
   - if: {package.json: '"mysql2?"\s*:'}
     database: mariadb
     let: {client: mysql}
+  - if: {Procfile: '^\s*release\s*:(?!.*install\.cjs)', $client: ""}
+    refuse: "Strapi's first visitor would become its administrator; begin this command with: node .aplomb/install.cjs &&"
+  - if: {Procfile: '^\s*web\s*:(?!.*install\.cjs)'}
+    unless: {$client: ""}
+    refuse: "Strapi's first visitor would become its administrator; begin this command with: node .aplomb/install.cjs && exec"
   - if: {$client: ""}
     application:
       release: node .aplomb/install.cjs
