@@ -41,8 +41,8 @@ import java.util.stream.Collectors;
  *
  * @param top a tar file, in Base64, whose only member is the directory; empty if it is unknown
  * @param specialFiles the number of files that are neither regular nor directories
- * @param createdByMs for the recent files that were modified after their creation, a time by which
- *     they existed; the names are like those of the entries
+ * @param createdByMs for the recent files that are new or have been modified, a time by which they
+ *     existed; the names are like those of the entries
  */
 public record Supplement(
         String top, long specialFiles, List<Entry> entries, Map<String, Long> createdByMs) {
@@ -122,8 +122,10 @@ public record Supplement(
      * Examines a directory.
      *
      * @param work a private directory for temporary files
+     * @param previousMs the time until which an earlier backup has all files
      */
-    public static Scan scan(Restic.Tree tree, Path work) throws IOException, InterruptedException {
+    public static Scan scan(Restic.Tree tree, Path work, long previousMs)
+            throws IOException, InterruptedException {
         Path top = work.resolve("top.tar");
         Path list = work.resolve("entries");
         Path all = work.resolve("all");
@@ -144,7 +146,8 @@ public record Supplement(
             command.addAll(GLUSTER_NAMES);
         }
         SystemPrograms.run(tree.inside(), command.toArray(String[]::new));
-        return new Scan(read(tree, top, list, readCreations(recent)), fingerprint(tree, all));
+        return new Scan(
+                read(tree, top, list, readCreations(recent, previousMs)), fingerprint(tree, all));
     }
 
     private static String fingerprint(Restic.Tree tree, Path listing) throws IOException {
@@ -155,7 +158,8 @@ public record Supplement(
     }
 
     /** Reads whole seconds. The time of creation is 0 if it is unknown. */
-    private static Map<String, Long> readCreations(Path recent) throws IOException {
+    private static Map<String, Long> readCreations(Path recent, long previousMs)
+            throws IOException {
         Map<String, Long> createdByMs = new HashMap<>();
         long chars = 0;
         try (Scanner fields = new Scanner(recent, ISO_8859_1).useDelimiter("\0")) {
@@ -163,7 +167,9 @@ public record Supplement(
                 long created = Long.parseLong(fields.next());
                 long modified = Long.parseLong(fields.next());
                 String name = fields.next();
-                if (0 < created && created < modified && name.startsWith("./")) {
+                // A new file may be modified before restic reads it.
+                boolean isWanted = created < modified || created >= previousMs / 1_000;
+                if (0 < created && isWanted && name.startsWith("./")) {
                     createdByMs.put(name.substring(2), TimeUnit.SECONDS.toMillis(created + 1));
                     chars += CREATION_CHARS + name.length();
                 }

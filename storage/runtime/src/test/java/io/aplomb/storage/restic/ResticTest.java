@@ -136,7 +136,9 @@ class ResticTest {
                 restic.tree(
                         guarded("source"), List.of("socket.sk*", directory + "/source/cache/*"));
         Supplement supplement =
-                Json.read(Json.write(Supplement.scan(tree, work()).supplement()), Supplement.class);
+                Json.read(
+                        Json.write(Supplement.scan(tree, work(), 0).supplement()),
+                        Supplement.class);
         String snapshot = restic.storeDirectory(tree, Optional.empty(), Map.of()).snapshot();
         FileRestore.Producer producer =
                 target -> {
@@ -297,7 +299,7 @@ class ResticTest {
                 ln -P app/file app/link .glusterfs/ab; setfattr -h -n trusted.gfid -v 1 . app app/file app/link
                 """);
         Restic.Tree tree = restic.brick(guarded("source")).orElseThrow();
-        Supplement.Scan scan = Supplement.scan(tree, work());
+        Supplement.Scan scan = Supplement.scan(tree, work(), 0);
         String snapshot = restic.storeDirectory(tree, Optional.empty(), Map.of()).snapshot();
 
         new FileRestore(scan.supplement(), work())
@@ -311,9 +313,9 @@ class ResticTest {
         assertThat(sh(DESCRIBE, "restored")).isEqualTo(saved);
         assertThat(scan.supplement().entries()).isEmpty();
         sh("echo ok >source/.glusterfs/health_check");
-        assertThat(Supplement.scan(tree, work()).fingerprint()).isEqualTo(scan.fingerprint());
+        assertThat(Supplement.scan(tree, work(), 0).fingerprint()).isEqualTo(scan.fingerprint());
         sh("cd source/app; touch -r file ../../time; echo two >file; touch -r ../../time file");
-        assertThat(Supplement.scan(tree, work()).fingerprint()).isNotEqualTo(scan.fingerprint());
+        assertThat(Supplement.scan(tree, work(), 0).fingerprint()).isNotEqualTo(scan.fingerprint());
     }
 
     @Test
@@ -387,7 +389,7 @@ class ResticTest {
         String earlier = store();
         sh(
                 """
-                cd source; mkdir d empty; echo first | tee d/photo "$(printf 'caf\\351')"
+                cd source; mkdir d empty; echo first | tee d/photo d/racing "$(printf 'caf\\351')"
                 sleep 1
                 """);
         long timeMs = System.currentTimeMillis() / 1_000 * 1_000;
@@ -397,17 +399,18 @@ class ResticTest {
                 sleep 1; echo third >d/later
                 """);
         Supplement scanned =
-                Supplement.scan(restic.tree(guarded("source"), List.of()), work()).supplement();
+                Supplement.scan(restic.tree(guarded("source"), List.of()), work(), 0).supplement();
         Supplement supplement = Json.read(Json.write(scanned), Supplement.class);
+        sh("echo during the backup >source/d/racing");
         Path copy = work();
         restic.extract(earlier, Supplement.NONE, copy);
 
         List<Path> tooNew =
                 new LaterFiles(earlier, store(), supplement, timeMs).addTo(restic, copy);
 
-        assertThat(tooNew).hasSize(2).contains(Path.of("d/photo"));
+        assertThat(tooNew).hasSize(3).contains(Path.of("d/photo"), Path.of("d/racing"));
         assertThat(sh("cd \"$1\"; cat saved d/* caf*; ls d empty", copy.toString()))
-                .isEqualTo("old\nsecond\nsecond\nd:\nphoto\n\nempty:\n");
+                .isEqualTo("old\nsecond\nduring the backup\nsecond\nd:\nphoto\nracing\n\nempty:\n");
     }
 
     @Test
@@ -425,7 +428,7 @@ class ResticTest {
                 "cd source; mkdir -p 'app/[a], b'; echo old | tee 'app/[a], b/file' app/other; chown -R 1234 app; chmod 700 app");
         GuardedDirectory source = guarded("source");
         Supplement supplement =
-                Supplement.scan(restic.tree(source, List.of()), work()).supplement();
+                Supplement.scan(restic.tree(source, List.of()), work(), 0).supplement();
         String snapshot = store();
         String saved = sh(DESCRIBE, "source/app/[a], b");
         sh("cd source/app; rm -r '[a], b'; echo new >other; ln -s ../../vault link");

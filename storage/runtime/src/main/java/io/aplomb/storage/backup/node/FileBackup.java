@@ -50,7 +50,8 @@ record FileBackup(RunContext context, Restic.Tree tree, Supplement.Scan scan) {
                 brick.isPresent() ? brick.get() : context.restic().tree(directory, excluded);
         context.task().step("listing the files in " + tree.path());
         try (ScratchDirectory work = context.scratch()) {
-            return new FileBackup(context, tree, Supplement.scan(tree, work.path()));
+            long previousMs = job.lastVerified().map(Backup::untilMs).orElse(Long.MAX_VALUE);
+            return new FileBackup(context, tree, Supplement.scan(tree, work.path(), previousMs));
         }
     }
 
