@@ -38,7 +38,7 @@ final class Environments {
     private final Map<String, Map<String, Setting>> byService = new HashMap<>();
 
     /** The texts of the settings before their secrets were hidden. */
-    private final Map<Setting, String> originals = new IdentityHashMap<>();
+    private final IdentityHashMap<Setting, String> originals = new IdentityHashMap<>();
 
     Environments(Inferred inferred, List<StoreReferences> stores) {
         this.inferred = inferred;
