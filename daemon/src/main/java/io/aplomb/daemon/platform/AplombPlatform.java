@@ -288,15 +288,17 @@ public final class AplombPlatform implements Platform {
     }
 
     /**
-     * Returns the availability ledgers of all machines that respond.
+     * Returns the availability ledgers of all machines that respond, and that of the history.
      *
      * @throws IOException if the machines cannot be listed
      */
     public List<String> ledgers() throws IOException {
         List<Callable<String>> calls = new ArrayList<>();
-        for (MachineStatus each : snapshot().machines()) {
+        PlatformSnapshot snapshot = snapshot();
+        for (MachineStatus each : snapshot.machines()) {
             calls.add(() -> call(each.name(), ConsoleRpcServices.LEDGER, Operation.EMPTY));
         }
+        ApplicationQueries.node(snapshot).ifPresent(node -> calls.add(() -> call(node, ApplicationQueries.LEDGER, Operation.EMPTY)));
         return ParallelCalls.invokeAll(calls, LEDGER_TIMEOUT).stream()
                 .flatMap(Optional::stream)
                 .toList();

@@ -25,6 +25,10 @@ public final class ApplicationQueries {
     public static final Operation<Period, String> HISTORY =
             new Operation<>("applications.history", Period.class, String.class);
 
+    /** The request for the applications' availability, in the form of a monitor's ledger. */
+    public static final Operation<Empty, String> LEDGER =
+            new Operation<>("applications.ledger", Empty.class, String.class);
+
     /** The argument of {@link #HISTORY}, in milliseconds since the epoch. */
     public record Period(long fromMs, long toMs, int points) {}
 

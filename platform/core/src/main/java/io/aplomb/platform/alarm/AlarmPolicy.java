@@ -50,6 +50,12 @@ public final class AlarmPolicy {
 
     private static final int END_ROUNDS = 3;
 
+    /** The least time from the beginning of an outage to its alarm. */
+    public static final long RAISE_DELAY_MS = (RAISE_ROUNDS - 1) * ROUND_MS;
+
+    /** The least time from the end of an outage to that of its alarm. */
+    public static final long END_DELAY_MS = (END_ROUNDS - 1) * ROUND_MS;
+
     /**
      * These rounds span a minute, in which an instance can start, or fail again after its return.
      */

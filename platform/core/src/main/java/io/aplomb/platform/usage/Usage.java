@@ -21,6 +21,7 @@ public final class Usage {
     final Map<Part, Map<Metric, Double>> values = new TreeMap<>();
     final Map<String, Requests> requests = new TreeMap<>();
     final List<Mark> marks = new ArrayList<>();
+    final Spans spans = new Spans();
 
     /** The time to which the totals of the rates belong. */
     long coveredMs;
@@ -57,12 +58,18 @@ public final class Usage {
         marks.add(mark);
     }
 
+    /** Adds a time in which an application was observed. It may begin before this record. */
+    public void add(Span span) {
+        spans.add(span);
+    }
+
     private void add(Usage other) {
         coveredMs += other.coveredMs;
         other.values.forEach(
                 (part, own) -> own.forEach((metric, value) -> add(part, metric, value)));
         other.requests.forEach((name, own) -> requestsOf(name).add(own));
         marks.addAll(other.marks);
+        other.spans.toList().forEach(spans::add);
     }
 
     Requests requestsOf(String application) {

@@ -17,6 +17,7 @@ public final class UsageCodec {
     private static final List<Part.Kind> PARTS = List.of(Part.Kind.values());
     private static final List<Metric> METRICS = List.of(Metric.values());
     private static final List<Mark.Kind> MARKS = List.of(Mark.Kind.values());
+    private static final List<Span.State> STATES = List.of(Span.State.values());
 
     private UsageCodec() {}
 
@@ -45,6 +46,9 @@ public final class UsageCodec {
                             .setKind(mark.kind().ordinal())
                             .setSubject(mark.subject())
                             .setText(mark.text()));
+        }
+        for (Span span : usage.spans.toList()) {
+            out.addSpans(UsageProto.Usage.Span.newBuilder().setApplication(span.application()).setState(span.state().ordinal()).setFromMs(span.fromMs()).setDurationMs(span.durationMs()));
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
@@ -112,6 +116,11 @@ public final class UsageCodec {
                                 MARKS.get(it.getKind()),
                                 it.getSubject(),
                                 it.getText()));
+            }
+        }
+        for (UsageProto.Usage.Span it : in.getSpansList()) {
+            if (has(STATES, it.getState())) {
+                usage.add(new Span(it.getApplication(), STATES.get(it.getState()), it.getFromMs(), it.getFromMs() + it.getDurationMs()));
             }
         }
         return usage;

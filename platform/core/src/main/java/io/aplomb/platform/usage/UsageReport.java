@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param marks in the order of their times
  */
 public record UsageReport(
-        Steps steps, List<Series> series, List<Traffic> traffic, List<Mark> marks) {
+        Steps steps, List<Series> series, List<Traffic> traffic, List<Availability> availability, List<Mark> marks) {
     /**
      * The values of one metric.
      *
@@ -37,6 +37,7 @@ public record UsageReport(
             names.add(each.machine());
             names.add(each.part().kind() == Part.Kind.DISK ? "" : owner(each.part()));
         }
+        availability.forEach(each -> names.add(each.application()));
         names.remove("");
         return names;
     }
@@ -49,6 +50,7 @@ public record UsageReport(
                         .filter(it -> it.machine().equals(name) || owner(it.part()).equals(name))
                         .toList(),
                 traffic.stream().filter(it -> it.application().equals(name)).toList(),
+                availability.stream().filter(it -> it.application().equals(name)).toList(),
                 marks);
     }
 

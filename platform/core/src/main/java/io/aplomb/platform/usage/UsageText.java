@@ -2,10 +2,12 @@ package io.aplomb.platform.usage;
 
 import io.aplomb.base.TextTable;
 import io.aplomb.base.text.Amounts;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 public final class UsageText {
     /** The number of points that fits a terminal of 100 columns. */
     public static final int POINTS = 48;
+
+    private static final int SHOWN_OUTAGES = 5;
 
     private static final String BARS = "▁▂▃▄▅▆▇█";
     private static final DateTimeFormatter TIME =
@@ -42,6 +46,7 @@ public final class UsageText {
         }
         out.plots();
         report.traffic().forEach(out::pages);
+        report.availability().forEach(out::availability);
         out.marks();
         return out.text.toString();
     }
@@ -177,6 +182,26 @@ public final class UsageText {
                                 .formatted(
                                         traffic.application(), traffic.count(), traffic.errors()))
                 .append(TextTable.of(rows));
+    }
+
+    /** The share is never rounded up. */
+    private void availability(Availability it) {
+        long observedMs = it.upMs() + it.downMs();
+        if (observedMs == 0) {
+            return;
+        }
+        List<Span> outages = it.outages();
+        text.append("\n%s was available for %s %% of the %s in which it was observed, with %d outage(s)%s\n"
+                .formatted(
+                        it.application(),
+                        BigDecimal.valueOf(100_000 * it.upMs() / observedMs, 3).stripTrailingZeros().toPlainString(),
+                        Amounts.time(observedMs / 1_000),
+                        outages.size(),
+                        outages.isEmpty() ? "." : ". The longest:"));
+        outages.stream()
+                .sorted(Comparator.comparingLong(Span::durationMs).reversed())
+                .limit(SHOWN_OUTAGES)
+                .forEach(each -> text.append("  %s  %s\n".formatted(time(each.fromMs()), Amounts.time(Math.ceilDiv(each.durationMs(), 1_000)))));
     }
 
     private void marks() {

@@ -36,6 +36,7 @@ public final class UsageTotals implements Consumer<Usage> {
     private final Map<String, Map<Integer, Requests>> requests = new TreeMap<>();
     private final Map<String, Requests> traffic = new TreeMap<>();
     private final List<Mark> marks = new ArrayList<>();
+    private final Spans spans = new Spans();
 
     private record Key(Part part, Metric metric, String machine) {}
 
@@ -48,6 +49,7 @@ public final class UsageTotals implements Consumer<Usage> {
     @Override
     public void accept(Usage usage) {
         usage.marks.stream().filter(mark -> steps.includes(mark.timeMs())).forEach(marks::add);
+        usage.spans.toList().forEach(spans::add);
         if (!steps.includes(usage.startMs)) {
             return;
         }
@@ -100,6 +102,7 @@ public final class UsageTotals implements Consumer<Usage> {
                 steps,
                 series,
                 applications,
+                spans.within(steps),
                 marks.stream()
                         .distinct()
                         .sorted(Comparator.comparingLong(Mark::timeMs))

@@ -60,8 +60,11 @@ public final class HistoryService implements DaemonService {
     private final Recorder recorder = new Recorder(files, System.currentTimeMillis());
     private final Logs logs = new Logs(recorder);
     private final Loop marking = loop("history-marks", this::mark, () -> Loop.UNTIL_WOKEN);
+    private final AvailabilityMeter availability = new AvailabilityMeter(recorder);
+    private final Loop observing = loop("history-routes", availability::follow, () -> Loop.UNTIL_WOKEN);
     private final List<Loop> loops =
             List.of(
+                    observing,
                     loop("history", this::sample, HistoryService::untilNextSampleMs),
                     marking,
                     loop(
@@ -122,6 +125,7 @@ public final class HistoryService implements DaemonService {
         operations
                 .on(SIZES, this::sizes)
                 .on(READ, piece -> Bytes.of(files.read(piece.name(), piece.offset())))
+                .on(ApplicationQueries.LEDGER, _ -> ledger())
                 .on(ApplicationQueries.HISTORY, request -> Json.write(report(request)));
     }
 
@@ -133,6 +137,7 @@ public final class HistoryService implements DaemonService {
                         logs.start();
                         loops.forEach(Loop::start);
                         marking.wake();
+observing.wake();
                     }
                 });
     }
@@ -158,6 +163,7 @@ public final class HistoryService implements DaemonService {
         }
         try {
             sampler().sample(node);
+            availability.observe(node);
         } finally {
             if (recorder.hasEnded(System.currentTimeMillis())) {
                 flush();
@@ -181,6 +187,7 @@ public final class HistoryService implements DaemonService {
         Optional<ClusterNode> node = daemon().node().get();
         if (recording && node.isPresent()) {
             sampler().sample(node.get());
+            availability.observe(node.get());
             flush();
         }
     }
@@ -245,6 +252,12 @@ public final class HistoryService implements DaemonService {
         UsageTotals totals = new UsageTotals(steps);
         files.read(steps, totals);
         return totals.report();
+    }
+
+    private String ledger() throws IOException {
+        long nowMs = System.currentTimeMillis();
+        var month = new ApplicationQueries.Period(nowMs - Steps.KEPT.toMillis(), nowMs, 1);
+        return AvailabilityMeter.ledger(report(month).availability());
     }
 
     @Override
