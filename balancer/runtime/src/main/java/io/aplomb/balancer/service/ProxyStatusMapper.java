@@ -13,6 +13,7 @@ import io.aplomb.balancer.observability.stats.StatsRow;
 import io.aplomb.balancer.observability.stats.StatsSnapshot;
 import io.aplomb.balancer.state.BackendRuntime;
 import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.FrontendRuntime;
 import io.aplomb.balancer.state.RunningProxies;
 import io.aplomb.balancer.state.ServerRuntime;
 import io.aplomb.balancer.transport.PipelineErrors;
@@ -43,7 +44,7 @@ final class ProxyStatusMapper {
         for (ProxyRows rows : snapshot.proxies()) {
             StatsRow frontend = rows.frontend();
             if (frontend != null) {
-                frontends.add(frontend(frontend));
+                frontends.add(frontend(frontend, proxies.frontend(frontend.proxyName())));
             }
             StatsRow backend = rows.backend();
             if (backend != null && !(frontend != null && rows.servers().isEmpty())) {
@@ -67,7 +68,9 @@ final class ProxyStatusMapper {
         return Long.parseLong(snapshot.info(field));
     }
 
-    private static FrontendStatus frontend(StatsRow row) {
+    /** Unlike HAProxy's statistics, the status does not count the checks of other machines as requests. */
+    private static FrontendStatus frontend(StatsRow row, @Nullable FrontendRuntime running) {
+        long checks = running == null ? 0 : running.counters().sum(Counter.MONITOR_REQUESTS);
         long limit = row.number(Column.SLIM);
         boolean full = limit > 0 && row.number(Column.SCUR) >= limit;
         String status = row.text(Column.STATUS);
@@ -75,7 +78,7 @@ final class ProxyStatusMapper {
                 row.proxyName(),
                 row.text(Column.MODE),
                 full && status.equals("OPEN") ? "FULL" : status,
-                traffic(row, row.number(Column.REQ_RATE)));
+                traffic(row, checks, running == null ? 0 : running.clientRequestRate()));
     }
 
     private static BackendStatus backend(
@@ -88,7 +91,7 @@ final class ProxyStatusMapper {
                 row.text(Column.STATUS),
                 row.number(Column.QCUR),
                 row.number(Column.DOWNTIME),
-                traffic(row, upstreamRequestRate(row)),
+                traffic(row, 0, upstreamRequestRate(row)),
                 servers.stream().map(server -> server(server, running)).toList(),
                 running == null ? 0 : running.counters().sum(Counter.VISITS),
                 running == null || classification == null
@@ -112,7 +115,7 @@ final class ProxyStatusMapper {
                 row.number(Column.LASTCHG),
                 row.number(Column.DOWNTIME),
                 row.number(Column.RTIME),
-                traffic(row, upstreamRequestRate(row)),
+                traffic(row, 0, upstreamRequestRate(row)),
                 running == null ? "" : running.ejection(),
                 running != null && classifies ? running.feedback().outcomes().read() : null);
     }
@@ -124,11 +127,11 @@ final class ProxyStatusMapper {
         return row.text(Column.MODE).equals(HTTP) ? row.number(Column.RATE) : 0;
     }
 
-    private static Traffic traffic(StatsRow row, long requestRate) {
+    private static Traffic traffic(StatsRow row, long checks, long requestRate) {
         return new Traffic(
                 row.number(Column.SCUR),
                 row.number(Column.RATE),
-                row.number(Column.REQ_TOT),
+                Math.max(0, row.number(Column.REQ_TOT) - checks),
                 requestRate,
                 row.number(Column.BIN),
                 row.number(Column.BOUT),

@@ -89,6 +89,8 @@ public enum Counter {
     H1_BYTES_IN,
     /** {@code h1_bytes_out}. */
     H1_BYTES_OUT,
+    /** A frontend's {@link #REQUESTS} for its {@code monitor-uri}. */
+    MONITOR_REQUESTS,
     /** A frontend's {@link #REQUESTS} that have finished. */
     ENDED_REQUESTS,
     /**

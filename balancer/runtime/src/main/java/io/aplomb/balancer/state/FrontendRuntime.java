@@ -25,6 +25,7 @@ public final class FrontendRuntime extends ProxyRuntime {
     private final Gauge connections = new Gauge();
     private final Rate connectionRate;
     private final Rate tlsResumptionRate;
+    private final Rate monitorRate;
     private final Rate bytesOutRate;
     private final Rate compressorInRate;
     private final Rate compressorOutRate;
@@ -48,6 +49,7 @@ public final class FrontendRuntime extends ProxyRuntime {
         long nowMs = nowMs();
         this.connectionRate = new Rate(() -> counters.total(Counter.CONNECTIONS), nowMs);
         this.tlsResumptionRate = new Rate(() -> counters.total(Counter.TLS_RESUMPTIONS), nowMs);
+        this.monitorRate = new Rate(() -> counters.total(Counter.MONITOR_REQUESTS), nowMs);
         this.bytesOutRate = new Rate(() -> counters.total(Counter.BYTES_OUT), nowMs);
         this.compressorInRate = new Rate(() -> counters.total(Counter.COMPRESSOR_IN), nowMs);
         this.compressorOutRate = new Rate(() -> counters.total(Counter.COMPRESSOR_OUT), nowMs);
@@ -201,6 +203,12 @@ public final class FrontendRuntime extends ProxyRuntime {
         return compressorOutRate.perSecond(nowMs);
     }
 
+    /** Returns the requests per second, without those for {@code monitor-uri}. */
+    public long clientRequestRate() {
+        long nowMs = nowMs();
+        return Math.max(0, requestRate.perSecond(nowMs) - monitorRate.perSecond(nowMs));
+    }
+
     /** Advances all rates. The housekeeping thread calls this once a second. */
     void tick(long nowMs) {
         connectionRate.tick(nowMs);
@@ -208,6 +216,7 @@ public final class FrontendRuntime extends ProxyRuntime {
         requestRate.tick(nowMs);
         tlsKeyRate.tick(nowMs);
         tlsResumptionRate.tick(nowMs);
+        monitorRate.tick(nowMs);
         bytesOutRate.tick(nowMs);
         compressorInRate.tick(nowMs);
         compressorOutRate.tick(nowMs);
@@ -251,6 +260,7 @@ public final class FrontendRuntime extends ProxyRuntime {
         requestRate.continueFrom(previous.requestRate);
         tlsKeyRate.continueFrom(previous.tlsKeyRate);
         tlsResumptionRate.continueFrom(previous.tlsResumptionRate);
+        monitorRate.continueFrom(previous.monitorRate);
         bytesOutRate.continueFrom(previous.bytesOutRate);
         compressorInRate.continueFrom(previous.compressorInRate);
         compressorOutRate.continueFrom(previous.compressorOutRate);

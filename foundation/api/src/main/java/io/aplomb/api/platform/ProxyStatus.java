@@ -133,7 +133,7 @@ public record ProxyStatus(
      * count from process start.
      *
      * @param sessions currently open sessions
-     * @param requests completed requests; 0 in TCP mode
+     * @param requests completed requests, without those for {@code monitor-uri}; 0 in TCP mode
      * @param errors failed connections and responses
      * @param denied requests denied by rules
      * @param serverErrors responses with status 500 or above

@@ -77,7 +77,9 @@ record WorkerCheck(Facts facts, ServedApplication application) {
                         .filter(job -> job.lastRunFailed() || !job.lastingFailure().isEmpty())
                         .map(ServedWorker::resource)
                         .toList();
-        String state = running == 0 ? "down" : failed.isEmpty() ? good : "failing";
+        // The state agrees with the problems, which a single failure of a frequent job is not.
+        boolean lasts = all.stream().anyMatch(job -> !job.lastingFailure().isEmpty());
+        String state = running == 0 ? "down" : lasts ? "failing" : good;
         return new PartSummary(
                 kind,
                 application.name(),

@@ -190,6 +190,7 @@ public final class RequestPhases {
         }
         Monitor monitor = monitorOf(stream);
         if (monitor != null) {
+            stream.countFrontend(Counter.MONITOR_REQUESTS);
             stream.ruleState().logLevel(Stream.LOG_SILENT);
             return new Verdict.Monitor(
                     monitor.failWhen().stream().anyMatch(when -> when.holds(stream)));
