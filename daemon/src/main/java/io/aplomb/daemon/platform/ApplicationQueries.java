@@ -25,6 +25,10 @@ public final class ApplicationQueries {
     public static final Operation<Period, String> HISTORY =
             new Operation<>("applications.history", Period.class, String.class);
 
+    /** Like {@link #HISTORY}, for the last whole minute. It reads no file. */
+    public static final Operation<Empty, String> LAST_MINUTE =
+            new Operation<>("applications.last-minute", Empty.class, String.class);
+
     /** The request for the applications' availability, in the form of a monitor's ledger. */
     public static final Operation<Empty, String> LEDGER =
             new Operation<>("applications.ledger", Empty.class, String.class);

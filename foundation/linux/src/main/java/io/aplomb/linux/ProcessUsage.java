@@ -2,6 +2,8 @@ package io.aplomb.linux;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,8 +12,9 @@ import java.util.Optional;
  * @param cpuMs their processor time, with that of the children for which they have waited
  * @param memoryBytes their resident memory. Of what they can share, it has only the largest amount
  * @param startTicks the start of the oldest, in clock ticks since the boot
+ * @param users the real user ID of each, by its PID
  */
-public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks) {
+public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks, Map<Integer, Long> users) {
     /** Linux reports times in hundredths of a second on all of Aplomb's architectures. */
     private static final int TICK_MS = 10;
 
@@ -20,12 +23,15 @@ public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks) {
 
     private static final int LAST_TIME = 14;
 
+    private static final String UID = "\nUid:\t";
+
     /** Measures those of some processes that still run, or returns empty if none does. */
     public static Optional<ProcessUsage> of(Collection<Integer> pids) {
         long ticks = 0;
         long ownKib = 0;
         long sharedKib = 0;
         long startTicks = Long.MAX_VALUE;
+        Map<Integer, Long> users = new HashMap<>();
         for (int pid : pids) {
             try {
                 String stat = ProcessTable.text(pid, "stat");
@@ -34,6 +40,8 @@ public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks) {
                 for (int field = FIRST_TIME; field <= LAST_TIME; field++) {
                     ticks += Long.parseLong(fields[field]);
                 }
+                int uid = status.indexOf(UID) + UID.length();
+                users.put(pid, Long.parseLong(status, uid, status.indexOf('\t', uid), 10));
                 ownKib += kib(status, "RssAnon");
                 sharedKib = Math.max(sharedKib, kib(status, "RssFile") + kib(status, "RssShmem"));
                 startTicks =
@@ -47,7 +55,7 @@ public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks) {
         return startTicks == Long.MAX_VALUE
                 ? Optional.empty()
                 : Optional.of(
-                        new ProcessUsage(ticks * TICK_MS, 1024 * (ownKib + sharedKib), startTicks));
+                        new ProcessUsage(ticks * TICK_MS, 1024 * (ownKib + sharedKib), startTicks, users));
     }
 
     /** A zombie has no memory. */

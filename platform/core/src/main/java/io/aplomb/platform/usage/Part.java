@@ -18,6 +18,11 @@ public record Part(Kind kind, String name) implements Comparable<Part> {
         DISK
     }
 
+    /** Returns its name, or for a worker that of its application. */
+    public String owner() {
+        return name.split("\\.", 2)[0];
+    }
+
     @Override
     public int compareTo(Part other) {
         return kind == other.kind ? name.compareTo(other.name) : kind.compareTo(other.kind);

@@ -35,7 +35,7 @@ public record UsageReport(
         SortedSet<String> names = new TreeSet<>();
         for (Series each : series) {
             names.add(each.machine());
-            names.add(each.part().kind() == Part.Kind.DISK ? "" : owner(each.part()));
+            names.add(each.part().kind() == Part.Kind.DISK ? "" : each.part().owner());
         }
         availability.forEach(each -> names.add(each.application()));
         names.remove("");
@@ -47,15 +47,11 @@ public record UsageReport(
         return new UsageReport(
                 steps,
                 series.stream()
-                        .filter(it -> it.machine().equals(name) || owner(it.part()).equals(name))
+                        .filter(it -> it.machine().equals(name) || it.part().owner().equals(name))
                         .toList(),
                 traffic.stream().filter(it -> it.application().equals(name)).toList(),
                 availability.stream().filter(it -> it.application().equals(name)).toList(),
                 marks);
     }
 
-    /** A worker's name begins with that of its application. */
-    private static String owner(Part part) {
-        return part.name().split("\\.", 2)[0];
-    }
 }

@@ -17,11 +17,14 @@ import io.aplomb.platform.node.Logs;
 import io.aplomb.platform.node.PlatformService;
 import io.aplomb.platform.usage.Steps;
 import io.aplomb.platform.usage.Usage;
+import io.aplomb.platform.usage.UsageCodec;
 import io.aplomb.platform.usage.UsageReport;
 import io.aplomb.platform.usage.UsageTotals;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,9 @@ public final class HistoryService implements DaemonService {
 
     private static final Operation<Piece, Bytes> READ =
             new Operation<>("history.read", Piece.class, Bytes.class);
+
+    /** The argument is the beginning of a recent minute. */
+    private static final Operation<Long, Bytes> RECENT = new Operation<>("history.recent", Long.class, Bytes.class);
 
     private static final long SAMPLE_MS = 15_000;
 
@@ -125,6 +131,8 @@ public final class HistoryService implements DaemonService {
         operations
                 .on(SIZES, this::sizes)
                 .on(READ, piece -> Bytes.of(files.read(piece.name(), piece.offset())))
+                .on(RECENT, startMs -> Bytes.of(recorder.recent(startMs)))
+                .on(ApplicationQueries.LAST_MINUTE, _ -> Json.write(lastMinute()))
                 .on(ApplicationQueries.LEDGER, _ -> ledger())
                 .on(ApplicationQueries.HISTORY, request -> Json.write(report(request)));
     }
@@ -254,10 +262,33 @@ observing.wake();
         return totals.report();
     }
 
+    /** A machine needs a moment to end its minute. */
+    private UsageReport lastMinute() throws IOException {
+        long startMs = ((System.currentTimeMillis() - SAMPLE_MS) / Usage.MINUTE_MS - 1) * Usage.MINUTE_MS;
+        List<Callable<Bytes>> calls = new ArrayList<>();
+        for (ClusterNode node : daemon().node().get().stream().toList()) {
+            servers(node.state()).stream()
+                    .filter(node.state()::isUp)
+                    .forEach(name -> calls.add(() -> daemon().pooled().call(name, RECENT, startMs)));
+        }
+        UsageTotals totals = new UsageTotals(new Steps(startMs, Usage.MINUTE_MS, 1));
+        for (Optional<Bytes> records : ParallelCalls.invokeAll(calls, COPY_LIMIT)) {
+            if (records.isPresent()) {
+                UsageCodec.decode(new ByteArrayInputStream(records.get().toArray()), totals);
+            }
+        }
+        return totals.report();
+    }
+
     private String ledger() throws IOException {
         long nowMs = System.currentTimeMillis();
         var month = new ApplicationQueries.Period(nowMs - Steps.KEPT.toMillis(), nowMs, 1);
         return AvailabilityMeter.ledger(report(month).availability());
+    }
+
+    @Override
+    public List<String> problems() {
+        return recording ? sampler().problems() : List.of();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.aplomb.platform.history;
 import io.aplomb.cluster.agent.Mounts;
 import io.aplomb.platform.operations.DiskMeasurements;
 import io.aplomb.platform.usage.Metric;
+import io.aplomb.platform.usage.Overload;
 import io.aplomb.platform.usage.Part;
 import java.io.File;
 import java.io.IOException;
@@ -11,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -29,8 +32,13 @@ final class MachineMeter {
     /** The columns of /proc/net/dev. */
     private static final Map<Metric, Integer> TRAFFIC = Map.of(Metric.RECEIVED, 1, Metric.SENT, 9);
 
+    /** The PID namespace of a machine that is no container (PROC_PID_INIT_INO). */
+    private static final Path FIRST_NAMESPACE = Path.of("pid:[4026531836]");
+
     private final Path proc;
+    private final Overload overload = new Overload();
     private final Growth growth = new Growth();
+    private int processors = 1;
 
     MachineMeter(Path proc) {
         this.proc = proc;
@@ -56,8 +64,19 @@ final class MachineMeter {
         return values;
     }
 
+    /** Returns the warning of a lasting overload. In a container, the load is that of the host, so there is none. */
+    Optional<String> overload(long nowMs) throws IOException {
+        if (!Files.readSymbolicLink(proc.resolve("self/ns/pid")).equals(FIRST_NAMESPACE)) {
+            return Optional.empty();
+        }
+        double load = Double.parseDouble(SPACES.split(Files.readString(proc.resolve("loadavg")))[1]);
+        return overload.update(load, processors, nowMs);
+    }
+
     private void measureProcessors(long elapsedMs, Map<Metric, Double> values) throws IOException {
-        String[] ticks = SPACES.split(Files.readAllLines(proc.resolve("stat")).getFirst());
+        List<String> lines = Files.readAllLines(proc.resolve("stat"));
+        processors = (int) lines.stream().skip(1).filter(line -> line.startsWith("cpu")).count();
+        String[] ticks = SPACES.split(lines.getFirst());
         long[] grown = new long[LAST_TIME + 1];
         for (int column = 1; column <= LAST_TIME; column++) {
             grown[column] = growth.of("cpu " + column, Long.parseLong(ticks[column])).orElse(0);

@@ -47,6 +47,7 @@ final class ProcessMeter {
             boolean continues = before != null && before.startTicks() == now.startTicks();
             long cpuMs = now.cpuMs() - (before != null && continues ? before.cpuMs() : 0);
             values.merge(Metric.PROCESSOR, Math.max(0, cpuMs) / 10.0, Double::sum);
+            values.put(Metric.MEMORY_KILLS, 0.0);
             values.merge(Metric.STARTS, continues ? 0.0 : 1.0, Double::sum);
         }
     }

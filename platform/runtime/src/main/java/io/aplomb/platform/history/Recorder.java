@@ -5,7 +5,10 @@ import io.aplomb.platform.node.Logs;
 import io.aplomb.platform.usage.LoggedRequest;
 import io.aplomb.platform.usage.Mark;
 import io.aplomb.platform.usage.Usage;
+import io.aplomb.platform.usage.UsageCodec;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
@@ -17,6 +20,7 @@ final class Recorder implements Logs.Listener {
 
     private final HistoryFiles files;
     private final Deque<Usage> unwritten = new ConcurrentLinkedDeque<>();
+    private final Deque<Usage> recent = new ArrayDeque<>();
     private final Object writing = new Object();
     private volatile String machine = "";
     private Usage current;
@@ -61,11 +65,20 @@ final class Recorder implements Logs.Listener {
         return begin(nowMs).startMs() != current.startMs();
     }
 
+    /** Returns the stored form of the records of one of the last two minutes. */
+    synchronized byte[] recent(long startMs) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        recent.stream().filter(it -> it.startMs() == startMs).forEach(it -> bytes.writeBytes(UsageCodec.encode(it)));
+        return bytes.toByteArray();
+    }
+
     /** Writes the record, and begins the next. Several records of one minute add up. */
     void flush(long nowMs) throws IOException {
         synchronized (this) {
             unwritten.add(current);
+            recent.add(current);
             current = begin(nowMs);
+            recent.removeIf(it -> Math.abs(current.startMs() - it.startMs()) > 2 * Usage.MINUTE_MS);
             missed = false;
         }
         synchronized (writing) {

@@ -42,6 +42,8 @@ final class Sampler {
     private final Recorder recorder;
     private final MachineMeter machine = new MachineMeter(Path.of("/proc"));
     private final ProcessMeter processes = new ProcessMeter();
+    private final MemoryKills kills = new MemoryKills(MemoryKills::kernelErrors);
+    private volatile List<String> problems = List.of();
     private long sampledMs = -1;
     private @Nullable ClusterState described;
     private Map<String, Part> resources = Map.of();
@@ -61,13 +63,24 @@ final class Sampler {
         long nowMs = SystemClock.nowMs();
         long elapsedMs = sampledMs < 0 ? 0 : nowMs - sampledMs;
         sampledMs = nowMs;
-        Map<Part, Map<Metric, Double>> values = new HashMap<>(processes.measure(programs(node)));
-        values.put(Part.MACHINE, machine.measure(elapsedMs));
+        List<ProcessMeter.Program> programs = programs(node);
+        Map<Part, Map<Metric, Double>> values = new HashMap<>(processes.measure(programs));
+        Map<Metric, Double> whole = machine.measure(elapsedMs);
+        values.put(Part.MACHINE, whole);
         recorder.record(usage -> {
             usage.cover(elapsedMs);
             values.forEach(
                     (part, own) -> own.forEach((metric, value) -> usage.add(part, metric, value)));
         });
+        for (Part victim : kills.victims(programs, whole.getOrDefault(Metric.MEMORY_KILLS, 0.0).intValue())) {
+            recorder.record(usage -> usage.add(victim, Metric.MEMORY_KILLS, 1));
+        }
+        problems = machine.overload(nowMs).stream().toList();
+    }
+
+    /** Does not block. */
+    List<String> problems() {
+        return problems;
     }
 
     /** Every node follows the facts, so that a new leader marks the loss of the former one. */

@@ -12,6 +12,8 @@ import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.daemon.platform.ApplicationQueries;
 import io.aplomb.host.metrics.StatusServer;
+import io.aplomb.host.rpc.Json;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
@@ -22,6 +24,7 @@ import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Rebuild;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.restore.RestoreState;
+import io.aplomb.platform.usage.UsageReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -204,7 +207,8 @@ public final class StatusService implements DaemonService {
         try {
             if (page.isEmpty() || System.nanoTime() - pageNs > PAGE_LIFETIME_NS) {
                 PlatformSnapshot snapshot = daemon.snapshots().take();
-                page = PlatformMetrics.page(snapshot, applications(daemon, snapshot));
+                String minute = daemon.pooled().call(snapshot.self(), ApplicationQueries.LAST_MINUTE, Operation.EMPTY);
+                page = PlatformMetrics.page(snapshot, applications(daemon, snapshot)) + UsageMetrics.page(Json.read(minute, UsageReport.class));
                 pageNs = System.nanoTime();
             }
             return StatusServer.response("200 OK", page);

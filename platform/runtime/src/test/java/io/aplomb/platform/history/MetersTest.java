@@ -8,6 +8,7 @@ import io.aplomb.platform.usage.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,21 +69,63 @@ class MetersTest {
                                                         "web-1", web, Optional.of(usage))))
                                 .getOrDefault(web, Map.of());
 
-        assertThat(measure.apply(new ProcessUsage(9_000, 5, 1))).containsOnlyKeys(Metric.MEMORY);
-        assertThat(measure.apply(new ProcessUsage(10_000, 5, 1)))
+        assertThat(measure.apply(new ProcessUsage(9_000, 5, 1, Map.of()))).containsOnlyKeys(Metric.MEMORY);
+        assertThat(measure.apply(new ProcessUsage(10_000, 5, 1, Map.of())))
                 .containsEntry(Metric.PROCESSOR, 100.0)
                 .containsEntry(Metric.STARTS, 0.0);
-        assertThat(measure.apply(new ProcessUsage(200, 5, 2)))
+        assertThat(measure.apply(new ProcessUsage(200, 5, 2, Map.of())))
                 .containsEntry(Metric.PROCESSOR, 20.0)
                 .containsEntry(Metric.STARTS, 1.0);
     }
 
+    private static ProcessMeter.Program program(Part.Kind kind, String name, int pid, long uid) {
+        return new ProcessMeter.Program(name, new Part(kind, name), Optional.of(new ProcessUsage(0, 0, 0, Map.of(pid, uid))));
+    }
+
     @Test
-    void thisProcess_hasUsedTimeAndMemory() {
+    void memoryKill_countsForItsProcess_orElseForTheOnlyUserOfItsAccount() {
+        StringBuilder log = new StringBuilder();
+        for (String victim : List.of("10 901", "11 901", "70 901", "71 902", "72 903", "10 0")) {
+            log.append("Out of memory: Killed process %s (a) UID:902 ) total-vm:9kB, anon-rss:8kB, file-rss:0kB, shmem-rss:0kB, UID:%s pgtables:4kB oom_score_adj:900\nanother error\n"
+                    .formatted((Object[]) victim.split(" ")));
+        }
+        MemoryKills kills = new MemoryKills(log::toString);
+        List<ProcessMeter.Program> programs = new ArrayList<>(List.of(
+                program(Part.Kind.WORKER, "web.worker-mail", 11, 901),
+                program(Part.Kind.APPLICATION, "web", 10, 901),
+                program(Part.Kind.DATABASE, "database", 12, 902),
+                program(Part.Kind.DATABASE, "valkey-a", 13, 903),
+                program(Part.Kind.DATABASE, "valkey-b", 14, 903)));
+        assertThat(kills.victims(programs, 0)).isEmpty();
+        programs.set(0, program(Part.Kind.WORKER, "web.worker-mail", 20, 901));
+
+        assertThat(kills.victims(programs, 5)).map(Part::name).containsExactly("database", "web", "web.worker-mail");
+    }
+
+    @Test
+    void overload_isReportedAfterHalfAnHourWithoutAPause_andNeverInAContainer() throws IOException {
+        long minuteMs = 60_000;
+        MachineMeter meter = new MachineMeter(proc);
+        Path namespace = Files.createDirectories(proc.resolve("self/ns")).resolve("pid");
+        Files.createSymbolicLink(namespace, Path.of("pid:[4026531836]"));
+        for (int minute = 0; minute <= 50; minute++) {
+            Files.writeString(proc.resolve("loadavg"), minute == 20 ? "9 1.90 9 1/2 3" : "0 49.00 0 1/2 3");
+            assertThat(meter.overload(minute * minuteMs)).isEmpty();
+        }
+        assertThat(meter.overload(51 * minuteMs).orElseThrow()).contains("for 30 min, and has a load of 49 on 1 processor");
+
+        Files.delete(namespace);
+        Files.createSymbolicLink(namespace, Path.of("pid:[4026532200]"));
+        assertThat(meter.overload(52 * minuteMs)).isEmpty();
+    }
+
+    @Test
+    void thisProcess_hasUsedTimeAndMemory() throws IOException {
         ProcessUsage own =
                 ProcessUsage.of(List.of((int) ProcessHandle.current().pid(), Integer.MAX_VALUE))
                         .orElseThrow();
 
+        assertThat(own.users()).containsExactly(Map.entry((int) ProcessHandle.current().pid(), ((Number) Files.getAttribute(proc, "unix:uid")).longValue()));
         assertThat(own.cpuMs()).isPositive();
         assertThat(own.memoryBytes()).isGreaterThan(10 << 20);
     }
