@@ -79,6 +79,15 @@ final class TrustFile {
         }
     }
 
+    /** Returns a context that trusts the certificates of a PEM file, or else {@link #ofMachine}. */
+    static SSLContext ofFileOrMachine(Optional<String> file) throws IOException {
+        try {
+            return file.isPresent() ? context(read(Path.of(file.get()))) : ofMachine();
+        } catch (GeneralSecurityException | UndeliveredException unusable) {
+            throw new IOException(file.map(it -> it + ": ").orElse("") + unusable.getMessage(), unusable);
+        }
+    }
+
     private static Collection<? extends Certificate> read(Path file)
             throws IOException, CertificateException {
         return CertificateFactory.getInstance("X.509")

@@ -328,6 +328,9 @@ public final class PlatformTopology {
                     new Topology.LeftOut("backups", "to rehearse them, use lab up --keep backups"));
         }
         main.entry().move().ifPresent(_ -> parts.add(new Topology.LeftOut("entry.move", reason)));
+        if (main.logServer().filter(server -> !server.isInLab()).isPresent()) {
+            parts.add(new Topology.LeftOut("logs", reason));
+        }
         if (!main.alerts().equals(Alerts.NONE) && !kept.contains(LabPart.ALERTS)) {
             parts.add(new Topology.LeftOut("alerts", "to rehearse them, use lab up --keep alerts"));
         }

@@ -7,6 +7,7 @@ import io.aplomb.platform.model.Alerts;
 import io.aplomb.platform.model.Application;
 import io.aplomb.platform.model.Deployment;
 import io.aplomb.platform.model.Entry;
+import io.aplomb.platform.model.LogServer;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.platform.model.Program;
 import io.aplomb.platform.model.SharedFiles;
@@ -441,9 +442,15 @@ record Resources(Platform platform, LocalFiles files) {
                                 Alerts.HEARTBEAT_ID,
                                 "webhook",
                                 " meta enabled=false",
-                                alerts.heartbeat().stream().toList()))
+                                alerts.heartbeat().stream().toList()),
+platform.logServer().map(Resources::logServer))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static Script logServer(LogServer server) {
+        String command = "alert create id=%s path=/bin/true options %s meta enabled=false".formatted(LogServer.ID, server.options());
+        return new Script(LogServer.ID, List.of(Script.split(command)));
     }
 
     private static Optional<Script> alert(

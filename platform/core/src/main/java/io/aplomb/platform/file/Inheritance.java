@@ -44,7 +44,7 @@ record Inheritance(
      */
     private static final Pattern NOT_INHERITED =
             Pattern.compile(
-                    "name|machines|witness|on-last-replica-lost|backups|alerts|recovery-site|entry\\.(address|ipv6|move|tls)|applications\\.[^.]+\\.spare");
+                    "name|machines|witness|on-last-replica-lost|backups|alerts|logs|recovery-site|entry\\.(address|ipv6|move|tls)|applications\\.[^.]+\\.spare");
 
     private static final Pattern BACKGROUND =
             Pattern.compile(

@@ -33,6 +33,7 @@ public record Platform(
         Optional<SharedFiles> files,
         Optional<Backups> backups,
         Alerts alerts,
+        Optional<LogServer> logServer,
         NetworkAccess network,
         List<String> randomSecrets,
         Optional<SiteLink> link,
@@ -135,6 +136,7 @@ public record Platform(
                 files.map(SharedFiles::onRootDisk),
                 kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),
                 kept.contains(LabPart.ALERTS) ? alerts.inLab() : Alerts.NONE,
+ logServer.filter(LogServer::isInLab),
                 network,
                 randomSecrets,
                 link.map(each ->
@@ -165,6 +167,7 @@ public record Platform(
                 files,
                 backups,
                 alerts,
+ logServer,
                 network,
                 randomSecrets,
                 link,

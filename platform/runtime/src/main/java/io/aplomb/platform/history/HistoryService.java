@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,7 +143,7 @@ public final class HistoryService implements DaemonService {
         var _ =
                 node.subscribeState(state -> {
                     if (PlatformService.hasBegun(state) && servers(state).contains(node.self())) {
-                        logs.start();
+                        logs.configure(node.self(), state.cib());
                         loops.forEach(Loop::start);
                         marking.wake();
 observing.wake();
@@ -288,7 +289,7 @@ observing.wake();
 
     @Override
     public List<String> problems() {
-        return recording ? sampler().problems() : List.of();
+        return Stream.concat(Optional.ofNullable(sampler).flatMap(Sampler::overload).stream(), logs.problem().stream()).toList();
     }
 
     @Override

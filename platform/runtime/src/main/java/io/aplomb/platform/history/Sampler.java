@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ final class Sampler {
     private final MachineMeter machine = new MachineMeter(Path.of("/proc"));
     private final ProcessMeter processes = new ProcessMeter();
     private final MemoryKills kills = new MemoryKills(MemoryKills::kernelErrors);
-    private volatile List<String> problems = List.of();
+    private volatile Optional<String> overload = Optional.empty();
     private long sampledMs = -1;
     private @Nullable ClusterState described;
     private Map<String, Part> resources = Map.of();
@@ -75,12 +76,12 @@ final class Sampler {
         for (Part victim : kills.victims(programs, whole.getOrDefault(Metric.MEMORY_KILLS, 0.0).intValue())) {
             recorder.record(usage -> usage.add(victim, Metric.MEMORY_KILLS, 1));
         }
-        problems = machine.overload(nowMs).stream().toList();
+        overload = machine.overload(nowMs);
     }
 
-    /** Does not block. */
-    List<String> problems() {
-        return problems;
+    /** Returns the warning of a lasting overload. Does not block. */
+    Optional<String> overload() {
+        return overload;
     }
 
     /** Every node follows the facts, so that a new leader marks the loss of the former one. */

@@ -3,6 +3,7 @@ package io.aplomb.platform.node;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -17,6 +18,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,11 @@ final class AccessLog implements Closeable {
 
     /** The time of the first line in the current file. */
     private long firstUs = Long.MAX_VALUE;
+
+    /** The current file begins with so many bytes whose lines are not later than a time. */
+    private long passedBytes;
+
+    private long passedUs;
 
     AccessLog(Path ring, Path directory, LogArchive archive, Logs.Listener listener) {
         this.ring = ring;
@@ -117,6 +124,7 @@ final class AccessLog implements Closeable {
                 archive.add(NAME, this::readCurrent);
             } finally {
                 firstUs = Long.MAX_VALUE;
+                passedBytes = 0;
                 Files.deleteIfExists(current);
             }
         }
@@ -151,6 +159,44 @@ final class AccessLog implements Closeable {
             each.read(LogQuery.ACCESS, found);
         }
         return found.result();
+    }
+
+    /** Passes on the copied lines of a period. The receiver may block. */
+    void read(Window window, LogArchive.Sink sink) throws IOException {
+        LogArchive.Lines newer;
+        List<LogArchive.Segment> older;
+        synchronized (this) {
+            newer = LogArchive.copy(LogQuery.ACCESS, copy -> readCurrent(window, copy));
+            older = segments().reversed();
+        }
+        for (LogArchive.Segment each : older) {
+            each.read(LogQuery.ACCESS, window, sink);
+        }
+        newer.forEach(sink);
+    }
+
+    /** Periods usually follow each other, so it remembers how much of the file the next can skip. */
+    private void readCurrent(Window window, LogArchive.Sink sink) throws IOException {
+        if (!Files.exists(current)) {
+            return;
+        } else if (window.afterUs() < passedUs || Files.size(current) < passedBytes) {
+            passedBytes = 0;
+        }
+        passedUs = window.untilUs();
+        AtomicBoolean hasPassed = new AtomicBoolean(true);
+        try (InputStream in = Files.newInputStream(current)) {
+            in.skipNBytes(passedBytes);
+            LogArchive.readLines(in, LogQuery.ACCESS, line -> {
+                if (line.timeUs() > window.untilUs()) {
+                    hasPassed.set(false);
+                } else if (hasPassed.get()) {
+                    passedBytes += line.stored().getBytes(StandardCharsets.UTF_8).length;
+                }
+                if (window.includes(line.timeUs())) {
+                    sink.add(line);
+                }
+            });
+        }
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.aplomb.platform.node;
 
 import io.aplomb.host.account.SystemAccount;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,11 +29,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The older lines of a machine's logs, in compressed files named {@code LOG.FIRST-LAST.gz} after
@@ -40,8 +46,10 @@ import java.util.zip.GZIPOutputStream;
  * @param directory one that only root can enter
  */
 record LogArchive(Path directory) {
+    private static final Logger LOG = LoggerFactory.getLogger(LogArchive.class);
+
     /** The age of the oldest lines. */
-    private static final Duration KEPT = Duration.ofDays(14);
+    static final Duration KEPT = Duration.ofDays(14);
 
     /** The lines of a log move to the archive at least this often, so that they can expire. */
     static final long MAX_WAIT_US = TimeUnit.DAYS.toMicros(1);
@@ -56,11 +64,25 @@ record LogArchive(Path directory) {
         /** Adds its lines, unless it has expired meanwhile or has none that is wanted. */
         void read(String source, NewestLines found) throws IOException {
             if (found.reaches(lastUs) && !found.endsBefore(firstUs) && found.hasTimeFor(lastUs)) {
-                try (InputStream in = new GZIPInputStream(Files.newInputStream(path))) {
-                    readLines(in, source, found::add);
-                } catch (NoSuchFileException _) {
-                    // It has expired.
-                }
+                read(source, (Sink) found::add);
+            }
+        }
+
+        /** Passes on its lines of a period, unless it has expired meanwhile. */
+        void read(String source, Window window, Sink sink) throws IOException {
+            if (lastUs > window.afterUs() && firstUs <= window.untilUs()) {
+                read(source, sink.only(line -> window.includes(line.timeUs())));
+            }
+        }
+
+        private void read(String source, Sink sink) throws IOException {
+            try (InputStream file = Files.newInputStream(path);
+                    InputStream in = new GZIPInputStream(file)) {
+                readLines(in, source, sink);
+            } catch (NoSuchFileException _) {
+                // It has expired.
+            } catch (ZipException damaged) {
+                LOG.warn("{} is damaged: {}", path, damaged.getMessage());
             }
         }
     }
@@ -68,7 +90,7 @@ record LogArchive(Path directory) {
     /** The usual level takes three times as long, and saves little on logs. */
     private static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream out) throws IOException {
-            super(out, 1 << 16);
+            super(out, 1 << 13);
             def.setLevel(Deflater.BEST_SPEED);
         }
     }
@@ -81,6 +103,27 @@ record LogArchive(Path directory) {
     /** A receiver of lines. */
     interface Sink {
         void add(LogLine line) throws IOException;
+
+        default Sink only(Predicate<LogLine> wanted) {
+            return line -> {
+                if (wanted.test(line)) {
+                    add(line);
+                }
+            };
+        }
+    }
+
+    /** Returns a compressed copy of some lines, which a slow receiver can read while their file is rotated. */
+    static Lines copy(String source, Lines lines) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Writer out = new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8)) {
+            lines.forEach(line -> out.write(line.stored()));
+        }
+        return sink -> {
+            try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+                readLines(in, source, sink);
+            }
+        };
     }
 
     /** Reads lines in their {@linkplain LogLine#stored stored form}. */

@@ -1,14 +1,22 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.cluster.model.Element;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.SystemClock;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.LogFiles;
+import io.aplomb.platform.model.LogServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +33,22 @@ public final class Logs implements AutoCloseable {
     private static final long BUSY_PAUSE_MS = 200;
     private static final long PAUSE_MS = 2_000;
 
+    private static final Path FORWARDED = DIRECTORY.resolve("forwarded");
+    private static final Duration FORWARD_PAUSE = Duration.ofSeconds(5);
+    private static final Duration FORWARD_RETRY = Duration.ofSeconds(20);
+
+    /** A restart of the syslog server is no problem of the platform. */
+    private static final long FORWARD_PATIENCE_MS = Duration.ofMinutes(5).toMillis();
+
     private final LogArchive archive = new LogArchive(DIRECTORY.resolve("archive"));
-    private final OutputLogs output = new OutputLogs(DIRECTORY, archive);
+    private final OutputLogs output = new OutputLogs(DIRECTORY, archive, this::checkPath);
     private final AccessLog access;
     private final Loop follower =
             new Loop("access-log", this::follow, this::pauseMs).onPlatformThread();
+    private final Loop forwarding = new Loop("syslog", this::forward, this::forwardPauseMs).onPlatformThread().retryingAfter(FORWARD_RETRY);
+    private volatile @Nullable Element cib;
+    private volatile @Nullable LogForwarder forwarder;
+    private volatile long forwardedMs = SystemClock.nowMs();
     private volatile boolean hasDirectory;
     private volatile boolean busy;
 
@@ -66,10 +85,56 @@ public final class Logs implements AutoCloseable {
         return access.read(query);
     }
 
-    /** Starts the threads, unless they have been started. Does not block. */
-    public void start() {
+    /** Takes the cluster's present configuration, and starts the threads unless they have been started. Does not block. */
+    public void configure(String machine, Element present) {
+        if (server().isEmpty()) {
+            forwardedMs = SystemClock.nowMs();
+        }
+        cib = present;
         output.start();
         follower.start();
+        if (server().isPresent()) {
+            forwarder = Objects.requireNonNullElseGet(forwarder, () -> new LogForwarder(FORWARDED, this::read, machine));
+            forwarding.start();
+            forwarding.resume();
+        }
+    }
+
+    private String checkPath(String application) {
+        Element known = cib;
+        return known == null ? "" : LogQuery.Filter.checkPath(Instance.of(known, application));
+    }
+
+    private Optional<LogServer> server() {
+        return Optional.ofNullable(cib).flatMap(LogServer::in);
+    }
+
+    private long forwardPauseMs() {
+        return server().isPresent() ? FORWARD_PAUSE.toMillis() : Loop.UNTIL_WOKEN;
+    }
+
+    private void forward() throws IOException {
+        Optional<LogServer> server = server();
+        if (server.isEmpty()) {
+            Objects.requireNonNull(forwarder).reset();
+        } else if (hasDirectory) {
+            long nowUs = nowUs();
+            catchUp();
+            Objects.requireNonNull(forwarder).send(server.get(), nowUs);
+        }
+        forwardedMs = SystemClock.nowMs();
+    }
+
+    private void read(Window window, LogArchive.Sink sink) throws IOException {
+        output.read(window, sink);
+        access.read(window, sink);
+    }
+
+    /** Returns why the syslog server has not been getting the lines. Does not block. */
+    public Optional<String> problem() {
+        String reason = forwarding.problem();
+        return server().filter(_ -> !reason.isEmpty() && SystemClock.nowMs() - forwardedMs > FORWARD_PATIENCE_MS)
+                .map(it -> "cannot send the logs to %s, port %d: %s".formatted(it.host(), it.port(), reason));
     }
 
     private long pauseMs() {
@@ -107,6 +172,7 @@ public final class Logs implements AutoCloseable {
     public void close() {
         output.close();
         follower.stop();
+        forwarding.stop();
         try {
             access.close();
         } catch (IOException failed) {

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A file to which a program appends its output, with an index that gives each line a time. An entry
@@ -40,9 +42,12 @@ record OutputFile(Path path) {
         return Path.of(path + ".times");
     }
 
-    /** Gives the new lines a time, and moves the lines to the archive if they are many or old. */
-    void update(long nowUs, LogArchive archive) throws IOException, InterruptedException {
-        archiveRenamed(nowUs, archive);
+    /** Gives the new lines a time, and moves the lines to the archive if they are many or old.
+ *
+ * @param kept supplies the test of the lines that the archive gets
+ */
+    void update(long nowUs, LogArchive archive, Supplier<Predicate<LogLine>> kept) throws IOException, InterruptedException {
+        archiveRenamed(nowUs, archive, kept);
         // The agent may rename the file meanwhile, and create another.
         try (PinnedFile pinned = PinnedFile.of(path);
                 RandomAccessFile log = new RandomAccessFile(pinned.path().toFile(), "r");
@@ -55,7 +60,7 @@ record OutputFile(Path path) {
                             || index.length() > MAX_INDEX_BYTES
                             || time(index, first) < nowUs - LogArchive.MAX_WAIT_US)) {
                 try {
-                    archive.add(name(), sink -> forEach(log, index, sink));
+                    archive.add(name(), sink -> forEach(log, index, sink.only(kept.get())));
                 } finally {
                     // That also happens if the disk has no room for the copy.
                     discard(pinned, index, end(index, count - 1));
@@ -82,7 +87,7 @@ record OutputFile(Path path) {
     }
 
     /** The agent renames a large file before a start, and earlier releases kept one so. */
-    private void archiveRenamed(long nowUs, LogArchive archive) throws IOException {
+    private void archiveRenamed(long nowUs, LogArchive archive, Supplier<Predicate<LogLine>> kept) throws IOException {
         OutputFile renamed = new OutputFile(Path.of(path + ".1"));
         if (!Files.exists(renamed.path)) {
             return;
@@ -92,7 +97,7 @@ record OutputFile(Path path) {
         try (RandomAccessFile log = new RandomAccessFile(renamed.path.toFile(), "r");
                 RandomAccessFile index = new RandomAccessFile(renamed.index().toFile(), "rw")) {
             stamp(log, index, nowUs - 1);
-            archive.add(name(), sink -> forEach(log, index, sink));
+            archive.add(name(), sink -> forEach(log, index, sink.only(kept.get())));
         } finally {
             Files.delete(renamed.path);
             Files.deleteIfExists(renamed.index());
@@ -184,6 +189,25 @@ record OutputFile(Path path) {
                         end(index, i),
                         text -> new LogLine(timeUs, source, text),
                         found::add);
+            }
+        }
+    }
+
+    /** Passes on the lines of a period that are not in the archive yet, the oldest first. */
+    void read(Window window, LogArchive.Sink sink) throws IOException {
+        if (!Files.exists(path) || !Files.exists(index())) {
+            return;
+        }
+        try (RandomAccessFile log = new RandomAccessFile(path.toFile(), "r");
+                RandomAccessFile index = new RandomAccessFile(index().toFile(), "r")) {
+            long count = index.length() / ENTRY_BYTES;
+            long first = count;
+            while (first > 0 && time(index, first - 1) > window.afterUs()) {
+                first--;
+            }
+            for (long i = first; i < count && time(index, i) <= window.untilUs(); i++) {
+                long timeUs = time(index, i);
+                readLines(log, end(index, i - 1), end(index, i), text -> new LogLine(timeUs, "", text), sink);
             }
         }
     }

@@ -6,11 +6,14 @@ import io.aplomb.linux.Poller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +33,7 @@ final class OutputLogs implements AutoCloseable {
 
     private final Path directory;
     private final LogArchive archive;
+    private final UnaryOperator<String> checkPaths;
     private final Loop loop =
             new Loop("application-logs", this::watch, () -> PAUSE_MS).onPlatformThread();
     private final AtomicBoolean started = new AtomicBoolean();
@@ -37,7 +41,9 @@ final class OutputLogs implements AutoCloseable {
     private @Nullable Poller poller; // guarded by waking
     private long lastUs;
 
-    OutputLogs(Path directory, LogArchive archive) {
+    /** @param checkPaths gives the path of an application's health check, or an empty text */
+    OutputLogs(Path directory, LogArchive archive, UnaryOperator<String> checkPaths) {
+        this.checkPaths = checkPaths;
         this.archive = archive;
         this.directory = directory;
     }
@@ -91,11 +97,43 @@ final class OutputLogs implements AutoCloseable {
         lastUs = Math.max(lastUs + 1, TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
         for (String name : names) {
             try {
-                new OutputFile(directory.resolve(name)).update(lastUs, archive);
+                new OutputFile(directory.resolve(name)).update(lastUs, archive, () -> kept(name));
             } catch (IOException failed) {
                 LOG.debug("cannot update {}: {}", name, failed.getMessage());
             }
         }
+    }
+
+    /** Leaves out a server's lines about health checks that have succeeded. */
+    private Predicate<LogLine> kept(String name) {
+        String path = source(name).startsWith("server") ? checkPaths.apply(name.substring(0, name.indexOf('.'))) : "";
+        Predicate<String> test = new LogQuery.Filter(Long.MAX_VALUE, "", "", 0, path).compile();
+        return line -> test.test(line.text());
+    }
+
+    /** Passes on the lines of a period that has ended, with the source {@code APPLICATION.SOURCE}. The receiver may block. */
+    void read(Window window, LogArchive.Sink sink) throws IOException {
+        List<LogArchive.Lines> newer = new ArrayList<>();
+        List<LogArchive.Segment> older;
+        synchronized (this) {
+            for (String name : names("")) {
+                OutputFile file = new OutputFile(directory.resolve(name));
+                newer.add(LogArchive.copy(stem(name), copy -> file.read(window, copy.only(kept(name)))));
+            }
+            older = archive.segments().reversed();
+        }
+        for (LogArchive.Segment each : older) {
+            if (each.log().endsWith(SUFFIX)) {
+                each.read(stem(each.log()), window, sink);
+            }
+        }
+        for (LogArchive.Lines each : newer) {
+            each.forEach(sink);
+        }
+    }
+
+    private static String stem(String name) {
+        return name.substring(0, name.length() - SUFFIX.length());
     }
 
     private List<String> names(String prefix) throws IOException {
@@ -137,7 +175,7 @@ final class OutputLogs implements AutoCloseable {
     }
 
     private static String source(String name) {
-        return name.substring(name.indexOf('.') + 1, name.length() - SUFFIX.length());
+        return stem(name).substring(stem(name).indexOf('.') + 1);
     }
 
     @Override

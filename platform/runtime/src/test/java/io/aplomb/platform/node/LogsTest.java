@@ -68,7 +68,7 @@ class LogsTest {
 
     @Test
     void lines_areMergedByTime_andAppearOnceWhenComplete() throws Exception {
-        try (OutputLogs logs = new OutputLogs(directory, archive())) {
+        try (OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
             append("web.server.log", "one\nthr");
             append("web2.server.log", "other\n");
             long seenUs = logs.read(ALL).getLast().timeUs();
@@ -85,7 +85,7 @@ class LogsTest {
     @Test
     void rotation_losesNoLine_whileTheProgramWrites() throws Exception {
         int count = 30_000;
-        try (OutputLogs logs = new OutputLogs(directory, archive());
+        try (OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up");
                 var out = new FileOutputStream(append("web.server.log", "").toFile(), true)) {
             logs.start();
             for (int i = 0; i < count || archive().segments().size() < 2; i++) {
@@ -117,15 +117,15 @@ class LogsTest {
     void lines_stayFourteenDays_alsoThoseOfARenamedFile() throws Exception {
         long dayUs = LogArchive.MAX_WAIT_US;
         OutputFile file = new OutputFile(append("web.server.log", "first\nsec"));
-        file.update(dayUs, archive());
+        file.update(dayUs, archive(), () -> _ -> true);
         append("web.server.log", "ond\n");
-        file.update(3 * dayUs, archive());
+        file.update(3 * dayUs, archive(), () -> _ -> true);
         append("web.server.log", "third\n");
         Files.move(file.path(), directory.resolve("web.server.log.1"));
         append("web.server.log", "fourth\n");
-        file.update(10 * dayUs, archive());
+        file.update(10 * dayUs, archive(), () -> _ -> true);
 
-        try (OutputLogs logs = new OutputLogs(directory, archive())) {
+        try (OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
             NewestLines early = new NewestLines(ALL, _ -> true);
             archive().segments().getLast().read("", early);
             assertThat(early.result()).map(LogLine::text).containsExactly("first", "second");
@@ -135,10 +135,27 @@ class LogsTest {
     }
 
     @Test
+    void archive_getsNoSuccessfulCheckOfAServer() throws Exception {
+        String lines = "\"GET /up HTTP/1.1\" 200 -\n\"GET /up HTTP/1.1\" 500 -\n";
+        for (String name : List.of("web.server-8080.log", "web.worker-a.log")) {
+            new OutputFile(append(name, lines)).update(1, archive(), () -> _ -> true);
+        }
+        List<String> archived = new ArrayList<>();
+        try (OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
+            logs.updateAll();
+        }
+        for (LogArchive.Segment each : archive().segments()) {
+            each.read(each.log(), new Window(0, 1), line -> archived.add(line.source() + line.text().substring(18)));
+        }
+
+        assertThat(archived).containsExactlyInAnyOrder("web.server-8080.log 500 -", "web.worker-a.log 200 -", "web.worker-a.log 500 -");
+    }
+
+    @Test
     void flood_keepsItsEnd_withANote_andFreesTheDisk() throws Exception {
         Path log = append("web.server.log", ("y".repeat(1_023) + "\n").repeat(40_000) + "last\n");
 
-        try (OutputLogs logs = new OutputLogs(directory, archive())) {
+        try (OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
             assertThat(logs.read(ALL)).map(LogLine::text).endsWith("last");
             assertThat(
                             logs.read(
