@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param startTicks the start of the oldest, in clock ticks since the boot
  * @param users the real user ID of each, by its PID
  */
-public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks, Map<Integer, Long> users) {
+public record ProcessUsage(
+        long cpuMs, long memoryBytes, long startTicks, Map<Integer, Long> users) {
     /** Linux reports times in hundredths of a second on all of Aplomb's architectures. */
     private static final int TICK_MS = 10;
 
@@ -55,7 +56,8 @@ public record ProcessUsage(long cpuMs, long memoryBytes, long startTicks, Map<In
         return startTicks == Long.MAX_VALUE
                 ? Optional.empty()
                 : Optional.of(
-                        new ProcessUsage(ticks * TICK_MS, 1024 * (ownKib + sharedKib), startTicks, users));
+                        new ProcessUsage(
+                                ticks * TICK_MS, 1024 * (ownKib + sharedKib), startTicks, users));
     }
 
     /** A zombie has no memory. */

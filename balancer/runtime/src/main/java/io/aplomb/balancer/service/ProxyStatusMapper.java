@@ -68,7 +68,10 @@ final class ProxyStatusMapper {
         return Long.parseLong(snapshot.info(field));
     }
 
-    /** Unlike HAProxy's statistics, the status does not count the checks of other machines as requests. */
+    /**
+     * Unlike HAProxy's statistics, the status does not count the checks of other machines as
+     * requests.
+     */
     private static FrontendStatus frontend(StatsRow row, @Nullable FrontendRuntime running) {
         long checks = running == null ? 0 : running.counters().sum(Counter.MONITOR_REQUESTS);
         long limit = row.number(Column.SLIM);

@@ -48,7 +48,8 @@ public final class SyslogSender implements Closeable {
      *
      * @param time with a precision of at most microseconds
      */
-    public record Message(Instant time, String machine, String application, String process, String text) {}
+    public record Message(
+            Instant time, String machine, String application, String process, String text) {}
 
     /** Closing the socket of TLS would wait for a blocked write. */
     private record Connection(Socket tcp, SSLSocket tls) {}
@@ -67,7 +68,16 @@ public final class SyslogSender implements Closeable {
     /** Adds a message to the batch. After a failure, only {@link #close} may follow. */
     public void add(Message it) throws IOException {
         byte[] bytes =
-                (START + it.time() + " " + it.machine() + " " + cut(it.application(), MAX_APPLICATION_CHARS) + " " + cut(it.process(), MAX_PROCESS_CHARS) + " - - " + cut(it.text(), MAX_TEXT_CHARS))
+                (START
+                                + it.time()
+                                + " "
+                                + it.machine()
+                                + " "
+                                + cut(it.application(), MAX_APPLICATION_CHARS)
+                                + " "
+                                + cut(it.process(), MAX_PROCESS_CHARS)
+                                + " - - "
+                                + cut(it.text(), MAX_TEXT_CHARS))
                         .getBytes(StandardCharsets.UTF_8);
         waiting.writeBytes((bytes.length + " ").getBytes(StandardCharsets.UTF_8));
         waiting.writeBytes(bytes);
@@ -93,12 +103,13 @@ public final class SyslogSender implements Closeable {
     private void write(boolean isLast) throws IOException {
         Connection open = connection == null ? connect() : connection;
         CompletableFuture<Boolean> written = new CompletableFuture<>();
-        var _ = written.completeOnTimeout(false, TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .thenAccept(inTime -> {
-                    if (!inTime) {
-                        abort(open.tcp);
-                    }
-                });
+        var _ =
+                written.completeOnTimeout(false, TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                        .thenAccept(inTime -> {
+                            if (!inTime) {
+                                abort(open.tcp);
+                            }
+                        });
         try {
             waiting.writeTo(open.tls.getOutputStream());
             waiting.reset();
@@ -112,7 +123,10 @@ public final class SyslogSender implements Closeable {
         }
     }
 
-    /** A server that closes without having read everything resets the connection, or closes before the sender (RFC 5425 section 4.4). */
+    /**
+     * A server that closes without having read everything resets the connection, or closes before
+     * the sender (RFC 5425 section 4.4).
+     */
     private static void awaitEnd(SSLSocket tls) throws IOException {
         try {
             tls.setSoTimeout(1);

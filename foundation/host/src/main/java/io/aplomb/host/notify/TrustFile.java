@@ -84,7 +84,8 @@ final class TrustFile {
         try {
             return file.isPresent() ? context(read(Path.of(file.get()))) : ofMachine();
         } catch (GeneralSecurityException | UndeliveredException unusable) {
-            throw new IOException(file.map(it -> it + ": ").orElse("") + unusable.getMessage(), unusable);
+            throw new IOException(
+                    file.map(it -> it + ": ").orElse("") + unusable.getMessage(), unusable);
         }
     }
 

@@ -443,13 +443,15 @@ record Resources(Platform platform, LocalFiles files) {
                                 "webhook",
                                 " meta enabled=false",
                                 alerts.heartbeat().stream().toList()),
-platform.logServer().map(Resources::logServer))
+                        platform.logServer().map(Resources::logServer))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     private static Script logServer(LogServer server) {
-        String command = "alert create id=%s path=/bin/true options %s meta enabled=false".formatted(LogServer.ID, server.options());
+        String command =
+                "alert create id=%s path=/bin/true options %s meta enabled=false"
+                        .formatted(LogServer.ID, server.options());
         return new Script(LogServer.ID, List.of(Script.split(command)));
     }
 

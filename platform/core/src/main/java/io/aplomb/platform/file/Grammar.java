@@ -309,8 +309,16 @@ final class Grammar {
 
     private static final Section LOGS =
             new Section(
-                    required("syslog", new Text(LogsReader.SERVER.pattern(), "HOST or HOST:PORT, such as logs.example.org:6514"), "The server, which must use TLS. The default port is 6514."),
-                    optional("ca-file", PATH, "A PEM file on each machine, by which it verifies that server. Default: the system's authorities."));
+                    required(
+                            "syslog",
+                            new Text(
+                                    LogsReader.SERVER.pattern(),
+                                    "HOST or HOST:PORT, such as logs.example.org:6514"),
+                            "The server, which must use TLS. The default port is 6514."),
+                    optional(
+                            "ca-file",
+                            PATH,
+                            "A PEM file on each machine, by which it verifies that server. Default: the system's authorities."));
 
     private static final Section RECOVERY_SITE =
             new Section(
@@ -406,7 +414,7 @@ final class Grammar {
                             "Backups of the database, the files and the cluster's state, or none."),
                     optional(
                             "alerts", new Declinable(ALERTS), "The recipients of alerts, or none."),
-optional("logs", LOGS, "A syslog server that gets a copy of the logs."),
+                    optional("logs", LOGS, "A syslog server that gets a copy of the logs."),
                     optional(
                             "recovery-site",
                             RECOVERY_SITE,

@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 /** The reader of the section {@code logs}. */
 record LogsReader(YamlReader yaml) {
     /** The groups are a name, an IPv6 address and a port. */
-    static final Pattern SERVER = Pattern.compile("(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252})|\\[([0-9A-Fa-f:.]{2,45})\\])(?::([1-9][0-9]{0,4}))?");
+    static final Pattern SERVER =
+            Pattern.compile(
+                    "(?:([A-Za-z0-9][A-Za-z0-9.-]{0,252})|\\[([0-9A-Fa-f:.]{2,45})\\])(?::([1-9][0-9]{0,4}))?");
 
     private static final int MAX_PORT = 65_535;
 
@@ -19,10 +21,21 @@ record LogsReader(YamlReader yaml) {
         if (!server.matches()) {
             return Optional.empty();
         }
-        int port = server.group(3) == null ? LogServer.DEFAULT_PORT : Integer.parseInt(server.group(3));
+        int port =
+                server.group(3) == null
+                        ? LogServer.DEFAULT_PORT
+                        : Integer.parseInt(server.group(3));
         if (port > MAX_PORT) {
-            yaml.error(value.at("syslog"), port + " is not a port", "write one from 1 to %d, or none for %d".formatted(MAX_PORT, LogServer.DEFAULT_PORT));
+            yaml.error(
+                    value.at("syslog"),
+                    port + " is not a port",
+                    "write one from 1 to %d, or none for %d"
+                            .formatted(MAX_PORT, LogServer.DEFAULT_PORT));
         }
-        return Optional.of(new LogServer(Objects.requireNonNullElse(server.group(1), server.group(2)), port, value.text("ca-file")));
+        return Optional.of(
+                new LogServer(
+                        Objects.requireNonNullElse(server.group(1), server.group(2)),
+                        port,
+                        value.text("ca-file")));
     }
 }

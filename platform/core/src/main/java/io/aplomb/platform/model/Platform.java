@@ -136,7 +136,7 @@ public record Platform(
                 files.map(SharedFiles::onRootDisk),
                 kept.contains(LabPart.BACKUPS) ? backups.map(Backups::inLab) : Optional.empty(),
                 kept.contains(LabPart.ALERTS) ? alerts.inLab() : Alerts.NONE,
- logServer.filter(LogServer::isInLab),
+                logServer.filter(LogServer::isInLab),
                 network,
                 randomSecrets,
                 link.map(each ->
@@ -167,7 +167,7 @@ public record Platform(
                 files,
                 backups,
                 alerts,
- logServer,
+                logServer,
                 network,
                 randomSecrets,
                 link,

@@ -9,7 +9,11 @@ import java.util.List;
  */
 public record Availability(String application, long upMs, long downMs, List<Span> periods) {
     static Availability of(String application, List<Span> periods) {
-        return new Availability(application, totalMs(periods, Span.State.UP), totalMs(periods, Span.State.DOWN), periods);
+        return new Availability(
+                application,
+                totalMs(periods, Span.State.UP),
+                totalMs(periods, Span.State.DOWN),
+                periods);
     }
 
     private static long totalMs(List<Span> periods, Span.State state) {

@@ -52,7 +52,9 @@ public record Observation(
                 spans.add(new Span(each.name(), Span.State.DOWN, atMs - silenceMs, atMs));
             }
             for (Alarm alarm : alarms) {
-                if (hasQuorum && stops(alarm, each) && (alarm.isOpen() || !before.alarms.contains(alarm))) {
+                if (hasQuorum
+                        && stops(alarm, each)
+                        && (alarm.isOpen() || !before.alarms.contains(alarm))) {
                     spans.add(outage(alarm, each));
                 }
             }
@@ -72,7 +74,10 @@ public record Observation(
     /** Returns whether some machines have the address, an instance and the primaries. */
     private boolean serves(ServedApplication application, Set<String> machines) {
         Predicate<String> runs = resource -> runs(resource, machines);
-        return Stream.of(Desired.ADDRESS, application.database().isEmpty() ? "" : Database.SET, Valkey.PREFIX + application.name())
+        return Stream.of(
+                                Desired.ADDRESS,
+                                application.database().isEmpty() ? "" : Database.SET,
+                                Valkey.PREFIX + application.name())
                         .filter(routes.resources()::containsKey)
                         .allMatch(runs)
                 && application.instances().stream().map(ServedInstance::resource).anyMatch(runs);
@@ -82,7 +87,8 @@ public record Observation(
         RouteTable.Entry route = routes.resources().get(resource);
         return route != null
                 && route.instances().stream()
-                        .anyMatch(it -> it.role() != Route.Role.UNPROMOTED && machines.contains(it.node()));
+                        .anyMatch(it ->
+                                it.role() != Route.Role.UNPROMOTED && machines.contains(it.node()));
     }
 
     private static boolean stops(Alarm alarm, ServedApplication application) {

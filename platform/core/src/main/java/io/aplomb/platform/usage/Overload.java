@@ -29,7 +29,10 @@ public final class Overload {
         return isHigh && nowMs - sinceMs >= LASTING_MS
                 ? Optional.of(
                         "it has been overloaded for %s, and has a load of %d on %d processor(s); to see the cause, run: aplomb history"
-                                .formatted(Amounts.time((nowMs - sinceMs) / 1_000), Math.round(load), processors))
+                                .formatted(
+                                        Amounts.time((nowMs - sinceMs) / 1_000),
+                                        Math.round(load),
+                                        processors))
                 : Optional.empty();
     }
 }

@@ -1,6 +1,5 @@
 package io.aplomb.platform.usage;
 
-
 /**
  * A time in which an application had one state. Times are in milliseconds since the epoch.
  * Immutable.

@@ -46,12 +46,15 @@ final class Spans {
     /** Returns the availability of each application that was observed in a period. */
     List<Availability> within(Steps steps) {
         return all.entrySet().stream()
-                .map(each -> Availability.of(each.getKey(), periods(each.getKey(), each.getValue(), steps)))
+                .map(each ->
+                        Availability.of(
+                                each.getKey(), periods(each.getKey(), each.getValue(), steps)))
                 .filter(each -> !each.periods().isEmpty())
                 .toList();
     }
 
-    private static List<Span> periods(String name, Map<Span.State, NavigableMap<Long, Long>> states, Steps steps) {
+    private static List<Span> periods(
+            String name, Map<Span.State, NavigableMap<Long, Long>> states, Steps steps) {
         TreeSet<Long> limits = new TreeSet<>(List.of(steps.fromMs(), steps.toMs()));
         for (NavigableMap<Long, Long> times : states.values()) {
             limits.addAll(times.keySet());

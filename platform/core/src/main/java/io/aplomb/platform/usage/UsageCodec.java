@@ -48,7 +48,12 @@ public final class UsageCodec {
                             .setText(mark.text()));
         }
         for (Span span : usage.spans.toList()) {
-            out.addSpans(UsageProto.Usage.Span.newBuilder().setApplication(span.application()).setState(span.state().ordinal()).setFromMs(span.fromMs()).setDurationMs(span.durationMs()));
+            out.addSpans(
+                    UsageProto.Usage.Span.newBuilder()
+                            .setApplication(span.application())
+                            .setState(span.state().ordinal())
+                            .setFromMs(span.fromMs())
+                            .setDurationMs(span.durationMs()));
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
@@ -120,7 +125,12 @@ public final class UsageCodec {
         }
         for (UsageProto.Usage.Span it : in.getSpansList()) {
             if (has(STATES, it.getState())) {
-                usage.add(new Span(it.getApplication(), STATES.get(it.getState()), it.getFromMs(), it.getFromMs() + it.getDurationMs()));
+                usage.add(
+                        new Span(
+                                it.getApplication(),
+                                STATES.get(it.getState()),
+                                it.getFromMs(),
+                                it.getFromMs() + it.getDurationMs()));
             }
         }
         return usage;

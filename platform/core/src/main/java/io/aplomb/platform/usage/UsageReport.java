@@ -12,7 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param marks in the order of their times
  */
 public record UsageReport(
-        Steps steps, List<Series> series, List<Traffic> traffic, List<Availability> availability, List<Mark> marks) {
+        Steps steps,
+        List<Series> series,
+        List<Traffic> traffic,
+        List<Availability> availability,
+        List<Mark> marks) {
     /**
      * The values of one metric.
      *
@@ -53,5 +57,4 @@ public record UsageReport(
                 availability.stream().filter(it -> it.application().equals(name)).toList(),
                 marks);
     }
-
 }

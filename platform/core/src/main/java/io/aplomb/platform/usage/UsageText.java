@@ -191,17 +191,26 @@ public final class UsageText {
             return;
         }
         List<Span> outages = it.outages();
-        text.append("\n%s was available for %s %% of the %s in which it was observed, with %d outage(s)%s\n"
-                .formatted(
-                        it.application(),
-                        BigDecimal.valueOf(100_000 * it.upMs() / observedMs, 3).stripTrailingZeros().toPlainString(),
-                        Amounts.time(observedMs / 1_000),
-                        outages.size(),
-                        outages.isEmpty() ? "." : ". The longest:"));
+        text.append(
+                "\n%s was available for %s %% of the %s in which it was observed, with %d outage(s)%s\n"
+                        .formatted(
+                                it.application(),
+                                BigDecimal.valueOf(100_000 * it.upMs() / observedMs, 3)
+                                        .stripTrailingZeros()
+                                        .toPlainString(),
+                                Amounts.time(observedMs / 1_000),
+                                outages.size(),
+                                outages.isEmpty() ? "." : ". The longest:"));
         outages.stream()
                 .sorted(Comparator.comparingLong(Span::durationMs).reversed())
                 .limit(SHOWN_OUTAGES)
-                .forEach(each -> text.append("  %s  %s\n".formatted(time(each.fromMs()), Amounts.time(Math.ceilDiv(each.durationMs(), 1_000)))));
+                .forEach(each ->
+                        text.append(
+                                "  %s  %s\n"
+                                        .formatted(
+                                                time(each.fromMs()),
+                                                Amounts.time(
+                                                        Math.ceilDiv(each.durationMs(), 1_000)))));
     }
 
     private void marks() {

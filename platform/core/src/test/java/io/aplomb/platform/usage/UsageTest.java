@@ -135,11 +135,16 @@ class UsageTest {
     @Test
     void storedPositions_ofTheConstants_doNotChange() {
         assertThat(
-                        Stream.of(Metric.values(), Part.Kind.values(), Mark.Kind.values(), Span.State.values())
+                        Stream.of(
+                                        Metric.values(),
+                                        Part.Kind.values(),
+                                        Mark.Kind.values(),
+                                        Span.State.values())
                                 .map(Arrays::toString))
                 .containsExactly(
                         "[PROCESSOR, MEMORY_USED, MEMORY, SWAP, DISK_WAIT, DISK_USED, RECEIVED, SENT, MEMORY_KILLS, STARTS, CONNECTIONS, OPERATIONS, LAG, SIZE, REQUESTS, ERRORS, DURATION_P50, DURATION_P95, DURATION_P99]",
                         "[APPLICATION, WORKER, DATABASE, MACHINE, DISK]",
-                        "[RELEASE, FAILED_RELEASE, PRIMARY, MACHINE_LOST, MACHINE_BACK, MAINTENANCE, ALARM, REQUESTS_MISSED]", "[NO_QUORUM, UP, DOWN, PLANNED]");
+                        "[RELEASE, FAILED_RELEASE, PRIMARY, MACHINE_LOST, MACHINE_BACK, MAINTENANCE, ALARM, REQUESTS_MISSED]",
+                        "[NO_QUORUM, UP, DOWN, PLANNED]");
     }
 }

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The observer of the applications' availability, in this machine's copy of the cluster's state. Thread-safe. */
+/**
+ * The observer of the applications' availability, in this machine's copy of the cluster's state.
+ * Thread-safe.
+ */
 final class AvailabilityMeter {
     private final Recorder recorder;
     private @Nullable Observation last;
@@ -34,7 +37,9 @@ final class AvailabilityMeter {
     /** Observes if a route or a machine has changed, which most commits do not. */
     synchronized void follow(ClusterNode node) throws IOException {
         ClusterState state = node.state();
-        if (last == null || last.routes().lastEpoch() != state.routes().lastEpoch() || !last.present().equals(present(state))) {
+        if (last == null
+                || last.routes().lastEpoch() != state.routes().lastEpoch()
+                || !last.present().equals(present(state))) {
             observe(node);
         }
     }
@@ -42,7 +47,8 @@ final class AvailabilityMeter {
     synchronized void observe(ClusterNode node) throws IOException {
         long nowMs = System.currentTimeMillis();
         ClusterState state = node.state();
-        boolean isActive = new SiteStore(node).find().map(site -> site.step().holdsTicket()).orElse(true);
+        boolean isActive =
+                new SiteStore(node).find().map(site -> site.step().holdsTicket()).orElse(true);
         Observation now =
                 new Observation(
                         nowMs,
@@ -64,12 +70,19 @@ final class AvailabilityMeter {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the periods of some applications as a ledger, which {@code aplomb availability} and the console read. */
+    /**
+     * Returns the periods of some applications as a ledger, which {@code aplomb availability} and
+     * the console read.
+     */
     static String ledger(List<Availability> applications) {
         List<LedgerLine> lines = new ArrayList<>();
         for (Availability each : applications) {
             ServiceName name = new ServiceName("platform", each.application());
-            lines.add(new LedgerLine.ObjectiveSet(each.periods().getFirst().fromMs(), name, new AvailabilityObjective("platform", 0, AlarmPolicy.RAISE_DELAY_MS)));
+            lines.add(
+                    new LedgerLine.ObjectiveSet(
+                            each.periods().getFirst().fromMs(),
+                            name,
+                            new AvailabilityObjective("platform", 0, AlarmPolicy.RAISE_DELAY_MS)));
             for (Span period : each.periods()) {
                 AvailabilityState state =
                         switch (period.state()) {
@@ -78,7 +91,9 @@ final class AvailabilityMeter {
                             case PLANNED -> AvailabilityState.PLANNED;
                         };
                 lines.add(new LedgerLine.Changed(period.fromMs(), name, state, false));
-                lines.add(new LedgerLine.Changed(period.toMs(), name, AvailabilityState.UNKNOWN, false));
+                lines.add(
+                        new LedgerLine.Changed(
+                                period.toMs(), name, AvailabilityState.UNKNOWN, false));
             }
         }
         return lines.stream().map(LedgerLine::text).collect(Collectors.joining());

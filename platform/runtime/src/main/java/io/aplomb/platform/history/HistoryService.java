@@ -53,7 +53,8 @@ public final class HistoryService implements DaemonService {
             new Operation<>("history.read", Piece.class, Bytes.class);
 
     /** The argument is the beginning of a recent minute. */
-    private static final Operation<Long, Bytes> RECENT = new Operation<>("history.recent", Long.class, Bytes.class);
+    private static final Operation<Long, Bytes> RECENT =
+            new Operation<>("history.recent", Long.class, Bytes.class);
 
     private static final long SAMPLE_MS = 15_000;
 
@@ -68,7 +69,8 @@ public final class HistoryService implements DaemonService {
     private final Logs logs = new Logs(recorder);
     private final Loop marking = loop("history-marks", this::mark, () -> Loop.UNTIL_WOKEN);
     private final AvailabilityMeter availability = new AvailabilityMeter(recorder);
-    private final Loop observing = loop("history-routes", availability::follow, () -> Loop.UNTIL_WOKEN);
+    private final Loop observing =
+            loop("history-routes", availability::follow, () -> Loop.UNTIL_WOKEN);
     private final List<Loop> loops =
             List.of(
                     observing,
@@ -146,7 +148,7 @@ public final class HistoryService implements DaemonService {
                         logs.configure(node.self(), state.cib());
                         loops.forEach(Loop::start);
                         marking.wake();
-observing.wake();
+                        observing.wake();
                     }
                 });
     }
@@ -265,12 +267,14 @@ observing.wake();
 
     /** A machine needs a moment to end its minute. */
     private UsageReport lastMinute() throws IOException {
-        long startMs = ((System.currentTimeMillis() - SAMPLE_MS) / Usage.MINUTE_MS - 1) * Usage.MINUTE_MS;
+        long startMs =
+                ((System.currentTimeMillis() - SAMPLE_MS) / Usage.MINUTE_MS - 1) * Usage.MINUTE_MS;
         List<Callable<Bytes>> calls = new ArrayList<>();
         for (ClusterNode node : daemon().node().get().stream().toList()) {
             servers(node.state()).stream()
                     .filter(node.state()::isUp)
-                    .forEach(name -> calls.add(() -> daemon().pooled().call(name, RECENT, startMs)));
+                    .forEach(
+                            name -> calls.add(() -> daemon().pooled().call(name, RECENT, startMs)));
         }
         UsageTotals totals = new UsageTotals(new Steps(startMs, Usage.MINUTE_MS, 1));
         for (Optional<Bytes> records : ParallelCalls.invokeAll(calls, COPY_LIMIT)) {
@@ -289,7 +293,10 @@ observing.wake();
 
     @Override
     public List<String> problems() {
-        return Stream.concat(Optional.ofNullable(sampler).flatMap(Sampler::overload).stream(), logs.problem().stream()).toList();
+        return Stream.concat(
+                        Optional.ofNullable(sampler).flatMap(Sampler::overload).stream(),
+                        logs.problem().stream())
+                .toList();
     }
 
     @Override

@@ -64,12 +64,16 @@ final class MachineMeter {
         return values;
     }
 
-    /** Returns the warning of a lasting overload. In a container, the load is that of the host, so there is none. */
+    /**
+     * Returns the warning of a lasting overload. In a container, the load is that of the host, so
+     * there is none.
+     */
     Optional<String> overload(long nowMs) throws IOException {
         if (!Files.readSymbolicLink(proc.resolve("self/ns/pid")).equals(FIRST_NAMESPACE)) {
             return Optional.empty();
         }
-        double load = Double.parseDouble(SPACES.split(Files.readString(proc.resolve("loadavg")))[1]);
+        double load =
+                Double.parseDouble(SPACES.split(Files.readString(proc.resolve("loadavg")))[1]);
         return overload.update(load, processors, nowMs);
     }
 

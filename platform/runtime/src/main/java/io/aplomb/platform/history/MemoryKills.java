@@ -27,7 +27,8 @@ final class MemoryKills {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryKills.class);
 
     /** The line of mm/oom_kill.c. A process chooses the name in the parentheses. */
-    private static final Pattern KILL = Pattern.compile("[^(]*: Killed process (\\d{1,9}) \\(.* UID:(\\d{1,10}) [^)]*");
+    private static final Pattern KILL =
+            Pattern.compile("[^(]*: Killed process (\\d{1,9}) \\(.* UID:(\\d{1,10}) [^)]*");
 
     /** The kernel's buffer is usually smaller. */
     private static final int LOG_BYTES = 1 << 20;
@@ -50,7 +51,8 @@ final class MemoryKills {
 
     static String kernelErrors() throws IOException, InterruptedException {
         List<String> command = List.of("dmesg", "--kernel", "--level=err", "--notime");
-        return SystemPrograms.output("dmesg", SystemPrograms.runner(command).capture(LOG_BYTES), LOG_LIMIT);
+        return SystemPrograms.output(
+                "dmesg", SystemPrograms.runner(command).capture(LOG_BYTES), LOG_LIMIT);
     }
 
     /**
@@ -61,17 +63,34 @@ final class MemoryKills {
     List<Part> victims(List<ProcessMeter.Program> programs, int count) {
         List<Part> victims = new ArrayList<>();
         for (Matcher kill : count == 0 ? List.<Matcher>of() : newest(count)) {
-            List<ProcessMeter.Program> all = Stream.concat(known.values().stream(), programs.stream()).toList();
-            victim(all, Integer.parseInt(kill.group(1)), Long.parseLong(kill.group(2))).ifPresent(victims::add);
+            List<ProcessMeter.Program> all =
+                    Stream.concat(known.values().stream(), programs.stream()).toList();
+            victim(all, Integer.parseInt(kill.group(1)), Long.parseLong(kill.group(2)))
+                    .ifPresent(victims::add);
         }
-        known.keySet().retainAll(programs.stream().map(ProcessMeter.Program::resource).collect(Collectors.toSet()));
-        programs.stream().filter(it -> it.usage().isPresent()).forEach(it -> known.put(it.resource(), it));
+        known.keySet()
+                .retainAll(
+                        programs.stream()
+                                .map(ProcessMeter.Program::resource)
+                                .collect(Collectors.toSet()));
+        programs.stream()
+                .filter(it -> it.usage().isPresent())
+                .forEach(it -> known.put(it.resource(), it));
         return victims;
     }
 
     private List<Matcher> newest(int count) {
         try {
-            return log.read().lines().map(KILL::matcher).filter(Matcher::matches).toList().reversed().stream().limit(count).toList();
+            return log
+                    .read()
+                    .lines()
+                    .map(KILL::matcher)
+                    .filter(Matcher::matches)
+                    .toList()
+                    .reversed()
+                    .stream()
+                    .limit(count)
+                    .toList();
         } catch (IOException failed) {
             LOG.debug("cannot read the kernel's log: {}", failed.getMessage());
         } catch (InterruptedException _) {
@@ -80,7 +99,10 @@ final class MemoryKills {
         return List.of();
     }
 
-    /** A process that no measurement has seen counts for the application or the database that alone uses its account. */
+    /**
+     * A process that no measurement has seen counts for the application or the database that alone
+     * uses its account.
+     */
     private static Optional<Part> victim(List<ProcessMeter.Program> programs, int pid, long uid) {
         SortedSet<Part> parts = new TreeSet<>();
         for (ProcessMeter.Program each : programs) {
@@ -95,6 +117,7 @@ final class MemoryKills {
             return parts.stream().findFirst();
         }
         String owner = parts.first().owner();
-        return Optional.of(new Part(Part.Kind.APPLICATION, owner)).filter(_ -> parts.stream().allMatch(it -> it.owner().equals(owner)));
+        return Optional.of(new Part(Part.Kind.APPLICATION, owner))
+                .filter(_ -> parts.stream().allMatch(it -> it.owner().equals(owner)));
     }
 }

@@ -68,7 +68,9 @@ final class Recorder implements Logs.Listener {
     /** Returns the stored form of the records of one of the last two minutes. */
     synchronized byte[] recent(long startMs) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        recent.stream().filter(it -> it.startMs() == startMs).forEach(it -> bytes.writeBytes(UsageCodec.encode(it)));
+        recent.stream()
+                .filter(it -> it.startMs() == startMs)
+                .forEach(it -> bytes.writeBytes(UsageCodec.encode(it)));
         return bytes.toByteArray();
     }
 

@@ -73,7 +73,8 @@ final class Sampler {
             values.forEach(
                     (part, own) -> own.forEach((metric, value) -> usage.add(part, metric, value)));
         });
-        for (Part victim : kills.victims(programs, whole.getOrDefault(Metric.MEMORY_KILLS, 0.0).intValue())) {
+        for (Part victim :
+                kills.victims(programs, whole.getOrDefault(Metric.MEMORY_KILLS, 0.0).intValue())) {
             recorder.record(usage -> usage.add(victim, Metric.MEMORY_KILLS, 1));
         }
         overload = machine.overload(nowMs);

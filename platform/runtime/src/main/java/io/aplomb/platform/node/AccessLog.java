@@ -175,7 +175,9 @@ final class AccessLog implements Closeable {
         newer.forEach(sink);
     }
 
-    /** Periods usually follow each other, so it remembers how much of the file the next can skip. */
+    /**
+     * Periods usually follow each other, so it remembers how much of the file the next can skip.
+     */
     private void readCurrent(Window window, LogArchive.Sink sink) throws IOException {
         if (!Files.exists(current)) {
             return;
@@ -186,16 +188,19 @@ final class AccessLog implements Closeable {
         AtomicBoolean hasPassed = new AtomicBoolean(true);
         try (InputStream in = Files.newInputStream(current)) {
             in.skipNBytes(passedBytes);
-            LogArchive.readLines(in, LogQuery.ACCESS, line -> {
-                if (line.timeUs() > window.untilUs()) {
-                    hasPassed.set(false);
-                } else if (hasPassed.get()) {
-                    passedBytes += line.stored().getBytes(StandardCharsets.UTF_8).length;
-                }
-                if (window.includes(line.timeUs())) {
-                    sink.add(line);
-                }
-            });
+            LogArchive.readLines(
+                    in,
+                    LogQuery.ACCESS,
+                    line -> {
+                        if (line.timeUs() > window.untilUs()) {
+                            hasPassed.set(false);
+                        } else if (hasPassed.get()) {
+                            passedBytes += line.stored().getBytes(StandardCharsets.UTF_8).length;
+                        }
+                        if (window.includes(line.timeUs())) {
+                            sink.add(line);
+                        }
+                    });
         }
     }
 

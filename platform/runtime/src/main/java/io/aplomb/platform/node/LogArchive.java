@@ -113,14 +113,18 @@ record LogArchive(Path directory) {
         }
     }
 
-    /** Returns a compressed copy of some lines, which a slow receiver can read while their file is rotated. */
+    /**
+     * Returns a compressed copy of some lines, which a slow receiver can read while their file is
+     * rotated.
+     */
     static Lines copy(String source, Lines lines) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Writer out = new OutputStreamWriter(new FastGzip(bytes), StandardCharsets.UTF_8)) {
             lines.forEach(line -> out.write(line.stored()));
         }
         return sink -> {
-            try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+            try (InputStream in =
+                    new GZIPInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
                 readLines(in, source, sink);
             }
         };

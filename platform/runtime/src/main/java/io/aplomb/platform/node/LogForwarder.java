@@ -56,9 +56,16 @@ final class LogForwarder {
             sentUs = stored().orElse(endUs);
             store();
         }
-        sentUs = Math.clamp(sentUs, Math.max(1, endUs - TimeUnit.MICROSECONDS.convert(LogArchive.KEPT)), endUs);
+        sentUs =
+                Math.clamp(
+                        sentUs,
+                        Math.max(1, endUs - TimeUnit.MICROSECONDS.convert(LogArchive.KEPT)),
+                        endUs);
         // After a failure, the authorities are read again.
-        SyslogSender current = sender != null && server.equals(connected) ? sender : new SyslogSender(server.host(), server.port(), server.caFile());
+        SyslogSender current =
+                sender != null && server.equals(connected)
+                        ? sender
+                        : new SyslogSender(server.host(), server.port(), server.caFile());
         sender = null;
         try (current) {
             while (sentUs < endUs) {
@@ -93,7 +100,10 @@ final class LogForwarder {
     }
 
     private Optional<Long> stored() throws IOException {
-        return Optional.of(Files.exists(position) ? Files.readString(position, StandardCharsets.ISO_8859_1) : "")
+        return Optional.of(
+                        Files.exists(position)
+                                ? Files.readString(position, StandardCharsets.ISO_8859_1)
+                                : "")
                 .filter(text -> text.matches("[0-9]{1,18}"))
                 .map(Long::valueOf);
     }
@@ -101,7 +111,10 @@ final class LogForwarder {
     /** A full disk does not stop the sending. A restart then repeats some lines. */
     private void store() {
         try {
-            AtomicFile.write(position, Long.toString(sentUs).getBytes(StandardCharsets.ISO_8859_1), AtomicFile.Mode.PRIVATE);
+            AtomicFile.write(
+                    position,
+                    Long.toString(sentUs).getBytes(StandardCharsets.ISO_8859_1),
+                    AtomicFile.Mode.PRIVATE);
         } catch (IOException full) {
             LOG.debug("cannot write {}: {}", position, full.getMessage());
         }

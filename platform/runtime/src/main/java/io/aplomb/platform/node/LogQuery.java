@@ -63,7 +63,10 @@ public record LogQuery(String application, String source, long afterUs, int line
             if (!checkPath.isEmpty()) {
                 String success = "GET " + Pattern.quote(checkPath) + "(?: HTTP/1\\.1)?\"? 200\\b";
                 Predicate<String> isCheck = Pattern.compile(success).asPredicate();
-                test = test.and(line -> !line.contains(checkPath) || !isCheck.test(LogLine.printable(line)));
+                test =
+                        test.and(line ->
+                                !line.contains(checkPath)
+                                        || !isCheck.test(LogLine.printable(line)));
             }
             return test;
         }

@@ -45,7 +45,10 @@ public final class Logs implements AutoCloseable {
     private final AccessLog access;
     private final Loop follower =
             new Loop("access-log", this::follow, this::pauseMs).onPlatformThread();
-    private final Loop forwarding = new Loop("syslog", this::forward, this::forwardPauseMs).onPlatformThread().retryingAfter(FORWARD_RETRY);
+    private final Loop forwarding =
+            new Loop("syslog", this::forward, this::forwardPauseMs)
+                    .onPlatformThread()
+                    .retryingAfter(FORWARD_RETRY);
     private volatile @Nullable Element cib;
     private volatile @Nullable LogForwarder forwarder;
     private volatile long forwardedMs = SystemClock.nowMs();
@@ -85,7 +88,10 @@ public final class Logs implements AutoCloseable {
         return access.read(query);
     }
 
-    /** Takes the cluster's present configuration, and starts the threads unless they have been started. Does not block. */
+    /**
+     * Takes the cluster's present configuration, and starts the threads unless they have been
+     * started. Does not block.
+     */
     public void configure(String machine, Element present) {
         if (server().isEmpty()) {
             forwardedMs = SystemClock.nowMs();
@@ -94,7 +100,9 @@ public final class Logs implements AutoCloseable {
         output.start();
         follower.start();
         if (server().isPresent()) {
-            forwarder = Objects.requireNonNullElseGet(forwarder, () -> new LogForwarder(FORWARDED, this::read, machine));
+            forwarder =
+                    Objects.requireNonNullElseGet(
+                            forwarder, () -> new LogForwarder(FORWARDED, this::read, machine));
             forwarding.start();
             forwarding.resume();
         }
@@ -133,8 +141,12 @@ public final class Logs implements AutoCloseable {
     /** Returns why the syslog server has not been getting the lines. Does not block. */
     public Optional<String> problem() {
         String reason = forwarding.problem();
-        return server().filter(_ -> !reason.isEmpty() && SystemClock.nowMs() - forwardedMs > FORWARD_PATIENCE_MS)
-                .map(it -> "cannot send the logs to %s, port %d: %s".formatted(it.host(), it.port(), reason));
+        return server().filter(_ ->
+                        !reason.isEmpty()
+                                && SystemClock.nowMs() - forwardedMs > FORWARD_PATIENCE_MS)
+                .map(it ->
+                        "cannot send the logs to %s, port %d: %s"
+                                .formatted(it.host(), it.port(), reason));
     }
 
     private long pauseMs() {

@@ -42,11 +42,13 @@ record OutputFile(Path path) {
         return Path.of(path + ".times");
     }
 
-    /** Gives the new lines a time, and moves the lines to the archive if they are many or old.
- *
- * @param kept supplies the test of the lines that the archive gets
- */
-    void update(long nowUs, LogArchive archive, Supplier<Predicate<LogLine>> kept) throws IOException, InterruptedException {
+    /**
+     * Gives the new lines a time, and moves the lines to the archive if they are many or old.
+     *
+     * @param kept supplies the test of the lines that the archive gets
+     */
+    void update(long nowUs, LogArchive archive, Supplier<Predicate<LogLine>> kept)
+            throws IOException, InterruptedException {
         archiveRenamed(nowUs, archive, kept);
         // The agent may rename the file meanwhile, and create another.
         try (PinnedFile pinned = PinnedFile.of(path);
@@ -87,7 +89,8 @@ record OutputFile(Path path) {
     }
 
     /** The agent renames a large file before a start, and earlier releases kept one so. */
-    private void archiveRenamed(long nowUs, LogArchive archive, Supplier<Predicate<LogLine>> kept) throws IOException {
+    private void archiveRenamed(long nowUs, LogArchive archive, Supplier<Predicate<LogLine>> kept)
+            throws IOException {
         OutputFile renamed = new OutputFile(Path.of(path + ".1"));
         if (!Files.exists(renamed.path)) {
             return;
@@ -207,7 +210,12 @@ record OutputFile(Path path) {
             }
             for (long i = first; i < count && time(index, i) <= window.untilUs(); i++) {
                 long timeUs = time(index, i);
-                readLines(log, end(index, i - 1), end(index, i), text -> new LogLine(timeUs, "", text), sink);
+                readLines(
+                        log,
+                        end(index, i - 1),
+                        end(index, i),
+                        text -> new LogLine(timeUs, "", text),
+                        sink);
             }
         }
     }

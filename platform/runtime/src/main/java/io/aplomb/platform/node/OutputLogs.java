@@ -41,7 +41,9 @@ final class OutputLogs implements AutoCloseable {
     private @Nullable Poller poller; // guarded by waking
     private long lastUs;
 
-    /** @param checkPaths gives the path of an application's health check, or an empty text */
+    /**
+     * @param checkPaths gives the path of an application's health check, or an empty text
+     */
     OutputLogs(Path directory, LogArchive archive, UnaryOperator<String> checkPaths) {
         this.checkPaths = checkPaths;
         this.archive = archive;
@@ -106,19 +108,27 @@ final class OutputLogs implements AutoCloseable {
 
     /** Leaves out a server's lines about health checks that have succeeded. */
     private Predicate<LogLine> kept(String name) {
-        String path = source(name).startsWith("server") ? checkPaths.apply(name.substring(0, name.indexOf('.'))) : "";
+        String path =
+                source(name).startsWith("server")
+                        ? checkPaths.apply(name.substring(0, name.indexOf('.')))
+                        : "";
         Predicate<String> test = new LogQuery.Filter(Long.MAX_VALUE, "", "", 0, path).compile();
         return line -> test.test(line.text());
     }
 
-    /** Passes on the lines of a period that has ended, with the source {@code APPLICATION.SOURCE}. The receiver may block. */
+    /**
+     * Passes on the lines of a period that has ended, with the source {@code APPLICATION.SOURCE}.
+     * The receiver may block.
+     */
     void read(Window window, LogArchive.Sink sink) throws IOException {
         List<LogArchive.Lines> newer = new ArrayList<>();
         List<LogArchive.Segment> older;
         synchronized (this) {
             for (String name : names("")) {
                 OutputFile file = new OutputFile(directory.resolve(name));
-                newer.add(LogArchive.copy(stem(name), copy -> file.read(window, copy.only(kept(name)))));
+                newer.add(
+                        LogArchive.copy(
+                                stem(name), copy -> file.read(window, copy.only(kept(name)))));
             }
             older = archive.segments().reversed();
         }

@@ -207,8 +207,15 @@ public final class StatusService implements DaemonService {
         try {
             if (page.isEmpty() || System.nanoTime() - pageNs > PAGE_LIFETIME_NS) {
                 PlatformSnapshot snapshot = daemon.snapshots().take();
-                String minute = daemon.pooled().call(snapshot.self(), ApplicationQueries.LAST_MINUTE, Operation.EMPTY);
-                page = PlatformMetrics.page(snapshot, applications(daemon, snapshot)) + UsageMetrics.page(Json.read(minute, UsageReport.class));
+                String minute =
+                        daemon.pooled()
+                                .call(
+                                        snapshot.self(),
+                                        ApplicationQueries.LAST_MINUTE,
+                                        Operation.EMPTY);
+                page =
+                        PlatformMetrics.page(snapshot, applications(daemon, snapshot))
+                                + UsageMetrics.page(Json.read(minute, UsageReport.class));
                 pageNs = System.nanoTime();
             }
             return StatusServer.response("200 OK", page);

@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The Prometheus metrics of the history's last minute: one gauge for each metric of each kind of part. */
+/**
+ * The Prometheus metrics of the history's last minute: one gauge for each metric of each kind of
+ * part.
+ */
 final class UsageMetrics {
     private static final String PREFIX = "aplomb_history_";
     private static final String HELP = "The value of the history's last whole minute.";
@@ -25,14 +28,19 @@ final class UsageMetrics {
         for (UsageReport.Series each : minute.series()) {
             Double value = each.values().getLast();
             if (value != null) {
-                gauges.computeIfAbsent(name(each), name -> writer.gauge(name, HELP)).add(value / divisor(each.unit()), labels(each));
+                gauges.computeIfAbsent(name(each), name -> writer.gauge(name, HELP))
+                        .add(value / divisor(each.unit()), labels(each));
             }
         }
         for (Availability each : minute.availability()) {
             long observedMs = each.upMs() + each.downMs();
             if (observedMs > 0) {
-                gauges.computeIfAbsent(PREFIX + "application_available_ratio", name -> writer.gauge(name, HELP))
-                        .add((double) each.upMs() / observedMs, List.of("name", each.application()));
+                gauges.computeIfAbsent(
+                                PREFIX + "application_available_ratio",
+                                name -> writer.gauge(name, HELP))
+                        .add(
+                                (double) each.upMs() / observedMs,
+                                List.of("name", each.application()));
             }
         }
         return writer.text();
@@ -48,7 +56,8 @@ final class UsageMetrics {
                     case MILLISECONDS -> "_seconds";
                     case NUMBER -> "";
                 };
-        Part.Kind kind = series.part().kind() == Part.Kind.DISK ? Part.Kind.MACHINE : series.part().kind();
+        Part.Kind kind =
+                series.part().kind() == Part.Kind.DISK ? Part.Kind.MACHINE : series.part().kind();
         return (PREFIX + kind + "_" + series.metric() + unit).toLowerCase(Locale.ROOT);
     }
 
@@ -58,7 +67,8 @@ final class UsageMetrics {
     }
 
     private static List<String> labels(UsageReport.Series series) {
-        return Stream.of(List.of("machine", series.machine()), List.of("name", series.part().name()))
+        return Stream.of(
+                        List.of("machine", series.machine()), List.of("name", series.part().name()))
                 .filter(label -> !label.getLast().isEmpty())
                 .flatMap(List::stream)
                 .toList();

@@ -69,7 +69,8 @@ class MetersTest {
                                                         "web-1", web, Optional.of(usage))))
                                 .getOrDefault(web, Map.of());
 
-        assertThat(measure.apply(new ProcessUsage(9_000, 5, 1, Map.of()))).containsOnlyKeys(Metric.MEMORY);
+        assertThat(measure.apply(new ProcessUsage(9_000, 5, 1, Map.of())))
+                .containsOnlyKeys(Metric.MEMORY);
         assertThat(measure.apply(new ProcessUsage(10_000, 5, 1, Map.of())))
                 .containsEntry(Metric.PROCESSOR, 100.0)
                 .containsEntry(Metric.STARTS, 0.0);
@@ -79,27 +80,35 @@ class MetersTest {
     }
 
     private static ProcessMeter.Program program(Part.Kind kind, String name, int pid, long uid) {
-        return new ProcessMeter.Program(name, new Part(kind, name), Optional.of(new ProcessUsage(0, 0, 0, Map.of(pid, uid))));
+        return new ProcessMeter.Program(
+                name,
+                new Part(kind, name),
+                Optional.of(new ProcessUsage(0, 0, 0, Map.of(pid, uid))));
     }
 
     @Test
     void memoryKill_countsForItsProcess_orElseForTheOnlyUserOfItsAccount() {
         StringBuilder log = new StringBuilder();
         for (String victim : List.of("10 901", "11 901", "70 901", "71 902", "72 903", "10 0")) {
-            log.append("Out of memory: Killed process %s (a) UID:902 ) total-vm:9kB, anon-rss:8kB, file-rss:0kB, shmem-rss:0kB, UID:%s pgtables:4kB oom_score_adj:900\nanother error\n"
-                    .formatted((Object[]) victim.split(" ")));
+            log.append(
+                    "Out of memory: Killed process %s (a) UID:902 ) total-vm:9kB, anon-rss:8kB, file-rss:0kB, shmem-rss:0kB, UID:%s pgtables:4kB oom_score_adj:900\nanother error\n"
+                            .formatted((Object[]) victim.split(" ")));
         }
         MemoryKills kills = new MemoryKills(log::toString);
-        List<ProcessMeter.Program> programs = new ArrayList<>(List.of(
-                program(Part.Kind.WORKER, "web.worker-mail", 11, 901),
-                program(Part.Kind.APPLICATION, "web", 10, 901),
-                program(Part.Kind.DATABASE, "database", 12, 902),
-                program(Part.Kind.DATABASE, "valkey-a", 13, 903),
-                program(Part.Kind.DATABASE, "valkey-b", 14, 903)));
+        List<ProcessMeter.Program> programs =
+                new ArrayList<>(
+                        List.of(
+                                program(Part.Kind.WORKER, "web.worker-mail", 11, 901),
+                                program(Part.Kind.APPLICATION, "web", 10, 901),
+                                program(Part.Kind.DATABASE, "database", 12, 902),
+                                program(Part.Kind.DATABASE, "valkey-a", 13, 903),
+                                program(Part.Kind.DATABASE, "valkey-b", 14, 903)));
         assertThat(kills.victims(programs, 0)).isEmpty();
         programs.set(0, program(Part.Kind.WORKER, "web.worker-mail", 20, 901));
 
-        assertThat(kills.victims(programs, 5)).map(Part::name).containsExactly("database", "web", "web.worker-mail");
+        assertThat(kills.victims(programs, 5))
+                .map(Part::name)
+                .containsExactly("database", "web", "web.worker-mail");
     }
 
     @Test
@@ -109,10 +118,12 @@ class MetersTest {
         Path namespace = Files.createDirectories(proc.resolve("self/ns")).resolve("pid");
         Files.createSymbolicLink(namespace, Path.of("pid:[4026531836]"));
         for (int minute = 0; minute <= 50; minute++) {
-            Files.writeString(proc.resolve("loadavg"), minute == 20 ? "9 1.90 9 1/2 3" : "0 49.00 0 1/2 3");
+            Files.writeString(
+                    proc.resolve("loadavg"), minute == 20 ? "9 1.90 9 1/2 3" : "0 49.00 0 1/2 3");
             assertThat(meter.overload(minute * minuteMs)).isEmpty();
         }
-        assertThat(meter.overload(51 * minuteMs).orElseThrow()).contains("for 30 min, and has a load of 49 on 1 processor");
+        assertThat(meter.overload(51 * minuteMs).orElseThrow())
+                .contains("for 30 min, and has a load of 49 on 1 processor");
 
         Files.delete(namespace);
         Files.createSymbolicLink(namespace, Path.of("pid:[4026532200]"));
@@ -125,7 +136,11 @@ class MetersTest {
                 ProcessUsage.of(List.of((int) ProcessHandle.current().pid(), Integer.MAX_VALUE))
                         .orElseThrow();
 
-        assertThat(own.users()).containsExactly(Map.entry((int) ProcessHandle.current().pid(), ((Number) Files.getAttribute(proc, "unix:uid")).longValue()));
+        assertThat(own.users())
+                .containsExactly(
+                        Map.entry(
+                                (int) ProcessHandle.current().pid(),
+                                ((Number) Files.getAttribute(proc, "unix:uid")).longValue()));
         assertThat(own.cpuMs()).isPositive();
         assertThat(own.memoryBytes()).isGreaterThan(10 << 20);
     }

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogForwarderTest {
-    private static final long START_US = Instant.parse("2026-11-02T00:00:00Z").toEpochMilli() * 1_000;
+    private static final long START_US =
+            Instant.parse("2026-11-02T00:00:00Z").toEpochMilli() * 1_000;
     private static final long SECOND_US = 1_000_000;
 
     @TempDir private Path directory;
@@ -58,7 +59,12 @@ class LogForwarderTest {
     }
 
     private void print(String text, long second) throws Exception {
-        Path file = Files.writeString(directory.resolve("web.server.log"), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Path file =
+                Files.writeString(
+                        directory.resolve("web.server.log"),
+                        text,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
         new OutputFile(file).update(START_US + second * SECOND_US, archive(), () -> _ -> true);
     }
 
@@ -67,10 +73,14 @@ class LogForwarderTest {
     }
 
     @Test
-    void server_getsEachLineOnce_afterItsAbsenceARotationAndARestart_ifItsCertificateIsValid() throws Exception {
+    void server_getsEachLineOnce_afterItsAbsenceARotationAndARestart_ifItsCertificateIsValid()
+            throws Exception {
         long day = LogArchive.MAX_WAIT_US / SECOND_US;
         try (NamedTlsServer keys = new NamedTlsServer(directory, "dns:localhost", "");
-                ServerSocket listener = keys.context().getServerSocketFactory().createServerSocket(0, 0, InetAddress.getByName("localhost"));
+                ServerSocket listener =
+                        keys.context()
+                                .getServerSocketFactory()
+                                .createServerSocket(0, 0, InetAddress.getByName("localhost"));
                 OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
             Thread.ofVirtual().start(() -> serve(listener));
             Optional<String> authority = Optional.of(keys.certificate().toString());
@@ -80,37 +90,58 @@ class LogForwarderTest {
             first.send(server, after(1));
             print("é\033\n\"GET /up HTTP/1.1\" 200 -\n", 2);
             first.send(server, after(2));
-            assertThat(received).containsExactly("<134>1 2026-11-02T00:00:02Z node1 web server - - é");
+            assertThat(received)
+                    .containsExactly("<134>1 2026-11-02T00:00:02Z node1 web server - - é");
 
             print("archived\n", 3);
-            for (LogServer other : List.of(new LogServer(listener.getInetAddress().getHostAddress(), server.port(), authority), new LogServer(server.host(), server.port(), Optional.empty()))) {
-                assertThatThrownBy(() -> first.send(other, after(4))).isInstanceOf(SSLHandshakeException.class);
+            for (LogServer other :
+                    List.of(
+                            new LogServer(
+                                    listener.getInetAddress().getHostAddress(),
+                                    server.port(),
+                                    authority),
+                            new LogServer(server.host(), server.port(), Optional.empty()))) {
+                assertThatThrownBy(() -> first.send(other, after(4)))
+                        .isInstanceOf(SSLHandshakeException.class);
             }
             drops = true;
             assertThatThrownBy(() -> first.send(server, after(5))).isInstanceOf(IOException.class);
             drops = false;
             print("", 2 * day);
             print("new\n", 2 * day + 1);
-            new LogForwarder(directory.resolve("sent"), logs::read, "node1").send(server, after(2 * day + 1));
+            new LogForwarder(directory.resolve("sent"), logs::read, "node1")
+                    .send(server, after(2 * day + 1));
 
             assertThat(archive().segments()).hasSize(1);
-            assertThat(received).map(line -> line.split(" - - ", 2)[1]).containsExactly("é", "archived", "new");
+            assertThat(received)
+                    .map(line -> line.split(" - - ", 2)[1])
+                    .containsExactly("é", "archived", "new");
         }
     }
 
     @Test
     void requests_areReadOnce_thoughTheyAreOutOfOrder_andAgainAfterAFailure() throws IOException {
-        Files.writeString(directory.resolve("requests"), Stream.of(1, 3, 2, 4).map(time -> new LogLine(time, "", "web/é").stored()).collect(Collectors.joining()));
-        Logs.Listener none = new Logs.Listener() {
-            @Override
-            public void request(LogLine line) {}
+        Files.writeString(
+                directory.resolve("requests"),
+                Stream.of(1, 3, 2, 4)
+                        .map(time -> new LogLine(time, "", "web/é").stored())
+                        .collect(Collectors.joining()));
+        Logs.Listener none =
+                new Logs.Listener() {
+                    @Override
+                    public void request(LogLine line) {}
 
-            @Override
-            public void missedRequests() {}
-        };
+                    @Override
+                    public void missedRequests() {}
+                };
         List<Long> times = new ArrayList<>();
         try (AccessLog log = new AccessLog(directory.resolve("ring"), directory, archive(), none)) {
-            for (Window window : List.of(new Window(0, 2), new Window(2, 3), new Window(2, 4), new Window(4, 9))) {
+            for (Window window :
+                    List.of(
+                            new Window(0, 2),
+                            new Window(2, 3),
+                            new Window(2, 4),
+                            new Window(4, 9))) {
                 log.read(window, line -> times.add(line.timeUs()));
             }
         }

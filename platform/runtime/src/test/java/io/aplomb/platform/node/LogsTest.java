@@ -145,10 +145,17 @@ class LogsTest {
             logs.updateAll();
         }
         for (LogArchive.Segment each : archive().segments()) {
-            each.read(each.log(), new Window(0, 1), line -> archived.add(line.source() + line.text().substring(18)));
+            each.read(
+                    each.log(),
+                    new Window(0, 1),
+                    line -> archived.add(line.source() + line.text().substring(18)));
         }
 
-        assertThat(archived).containsExactlyInAnyOrder("web.server-8080.log 500 -", "web.worker-a.log 200 -", "web.worker-a.log 500 -");
+        assertThat(archived)
+                .containsExactlyInAnyOrder(
+                        "web.server-8080.log 500 -",
+                        "web.worker-a.log 200 -",
+                        "web.worker-a.log 500 -");
     }
 
     @Test
