@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,8 +46,8 @@ final class AccessLog implements Closeable {
     /** The time of the last line that an earlier daemon has copied; -1 before the first copy. */
     private long resumedUs = -1;
 
-    /** The time of the first line in the current file. */
-    private long firstUs = Long.MAX_VALUE;
+    /** The times of the lines in the current file. */
+    private LongSummaryStatistics times = new LongSummaryStatistics();
 
     /** The current file begins with so many bytes whose lines are not later than a time. */
     private long passedBytes;
@@ -102,28 +101,26 @@ final class AccessLog implements Closeable {
     }
 
     private void resume() throws IOException {
-        LongSummaryStatistics times = new LongSummaryStatistics();
+        times = new LongSummaryStatistics();
         readCurrent(line -> times.accept(line.timeUs()));
-        firstUs = times.getMin();
-        segments().forEach(each -> times.accept(each.lastUs()));
-        resumedUs = Math.max(0, times.getMax());
+        resumedUs = segments().stream().mapToLong(LogArchive.Segment::lastUs).reduce(Math.max(0, times.getMax()), Math::max);
     }
 
     private void store(List<LogLine> lines, long nowUs) throws IOException {
         if (!lines.isEmpty()) {
-            firstUs = Math.min(firstUs, lines.getFirst().timeUs());
-            Files.writeString(
-                    current,
-                    lines.stream().map(LogLine::stored).collect(Collectors.joining()),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
+            StringBuilder text = new StringBuilder();
+            for (LogLine line : lines) {
+                times.accept(line.timeUs());
+                text.append(line.stored());
+            }
+            Files.write(current, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
-        if (firstUs < nowUs - LogArchive.MAX_WAIT_US
+        if (times.getMin() < nowUs - LogArchive.MAX_WAIT_US
                 || (!lines.isEmpty() && Files.size(current) > MAX_BYTES)) {
             try {
-                archive.add(NAME, this::readCurrent);
+                archive.addFile(NAME, current, times);
             } finally {
-                firstUs = Long.MAX_VALUE;
+                times = new LongSummaryStatistics();
                 passedBytes = 0;
                 Files.deleteIfExists(current);
             }

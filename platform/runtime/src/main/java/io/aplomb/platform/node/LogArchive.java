@@ -144,18 +144,33 @@ record LogArchive(Path directory) {
 
     /** Adds a file, unless there is no line. The file is on the disk when this returns. */
     void add(String log, Lines lines) throws IOException {
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        add(log, times, bytes -> {
+            Writer out = new OutputStreamWriter(bytes, StandardCharsets.UTF_8);
+            lines.forEach(line -> {
+                times.accept(line.timeUs());
+                out.write(line.stored());
+            });
+            out.flush();
+        });
+    }
+
+    /** Adds a copy of a file whose lines have the stored form, and these times. */
+    void addFile(String log, Path file, LongSummaryStatistics times) throws IOException {
+        add(log, times, bytes -> Files.copy(file, bytes));
+    }
+
+    private interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private void add(String log, LongSummaryStatistics times, Content content) throws IOException {
         Files.createDirectories(directory);
         Path partial = directory.resolve(log + ".new");
-        LongSummaryStatistics times = new LongSummaryStatistics();
         try {
             try (FileOutputStream file = new FileOutputStream(partial.toFile());
-                    GZIPOutputStream compressed = new FastGzip(file);
-                    Writer out = new OutputStreamWriter(compressed, StandardCharsets.UTF_8)) {
-                lines.forEach(line -> {
-                    times.accept(line.timeUs());
-                    out.write(line.stored());
-                });
-                out.flush();
+                    GZIPOutputStream compressed = new FastGzip(file)) {
+                content.writeTo(compressed);
                 compressed.finish();
                 file.getFD().sync();
             }

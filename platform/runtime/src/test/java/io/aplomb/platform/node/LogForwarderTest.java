@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,14 +39,15 @@ class LogForwarderTest {
         return new LogArchive(directory.resolve("archive"));
     }
 
-    private void serve(ServerSocket listener) {
+    private void serve(ServerSocket listener, SSLContext keys) {
         while (!listener.isClosed()) {
-            try (Socket socket = listener.accept()) {
-                InputStream in = socket.getInputStream();
+            try (Socket socket = listener.accept(); Socket tls = keys.getSocketFactory().createSocket(socket, null, true)) {
+                InputStream in = tls.getInputStream();
                 int length = 0;
                 for (int next = in.read(); next >= 0; next = in.read()) {
                     if (drops) {
                         socket.setSoLinger(true, 0);
+socket.close();
                         break;
                     } else if (next == ' ') {
                         received.add(new String(in.readNBytes(length), StandardCharsets.UTF_8));
@@ -78,11 +80,9 @@ class LogForwarderTest {
         long day = LogArchive.MAX_WAIT_US / SECOND_US;
         try (NamedTlsServer keys = new NamedTlsServer(directory, "dns:localhost", "");
                 ServerSocket listener =
-                        keys.context()
-                                .getServerSocketFactory()
-                                .createServerSocket(0, 0, InetAddress.getByName("localhost"));
+                        new ServerSocket(0, 0, InetAddress.getByName("localhost"));
                 OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
-            Thread.ofVirtual().start(() -> serve(listener));
+            Thread.ofVirtual().start(() -> serve(listener, keys.context()));
             Optional<String> authority = Optional.of(keys.certificate().toString());
             LogServer server = new LogServer("localhost", listener.getLocalPort(), authority);
             LogForwarder first = new LogForwarder(directory.resolve("sent"), logs::read, "node1");
