@@ -92,12 +92,17 @@ function folded(things, card, more) {
   ];
 }
 
+/** The connections of an HTTP frontend include the checks of the other machines. */
+function rateOf({mode, traffic}) {
+  return mode === 'http' ? traffic.requestRate : traffic.sessionRate;
+}
+
 function clients(overview) {
   const frontends = overview.balancers.filter(one => one.machine.reachable).flatMap(one => one.frontends);
-  const sum = read => frontends.reduce((total, frontend) => total + read(frontend.traffic), 0);
+  const sum = read => frontends.reduce((total, frontend) => total + read(frontend), 0);
   return html`<div class="card" data-wire="clients">
-    ${frontends.length === 0 ? t('clients') : html`<p class="metric"><b>${count(sum(traffic => traffic.requestRate || traffic.sessionRate))}</b> ${t('requests.per.second')}</p>
-    <p class="faint">${many('sessions.open', sum(traffic => traffic.sessions))}</p>`}</div>`;
+    ${frontends.length === 0 ? t('clients') : html`<p class="metric"><b>${count(sum(rateOf))}</b> ${t('requests.per.second')}</p>
+    <p class="faint">${many('sessions.open', sum(frontend => frontend.traffic.sessions))}</p>`}</div>`;
 }
 
 function address(one) {
@@ -113,7 +118,7 @@ function balancer(host, overview) {
   const holds = overview.addresses.filter(one => one.holders.includes(host.name));
   const waits = overview.addresses.some(one => one.kind === 'router' || overview.balancers.some(other => one.holders.includes(other.name)));
   const role = host.state === 'down' ? t('balancer.silent') : holds.length > 0 ? t('balancer.active') : waits ? t('balancer.waits') : t('balancer.serves');
-  const rate = host.frontends.reduce((sum, part) => sum + (part.traffic.requestRate || part.traffic.sessionRate), 0);
+  const rate = host.frontends.reduce((sum, part) => sum + rateOf(part), 0);
   return html`<div class="card ${host.state} ${holds.length > 0 ? 'active' : ''}" data-wire="b:${host.name}">
     <h3>${mark(host.state, t('state.' + host.state))}${opener(['machine', host.name], host.name)}<span class="role">${role}</span></h3>
     ${host.state === 'down' ? nothing : html`<p class="faint">${t('per.second', count(rate))}</p>

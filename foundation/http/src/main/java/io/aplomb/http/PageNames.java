@@ -1,6 +1,5 @@
 package io.aplomb.http;
 
-
 /** The names under which pages are shown to administrators. Clients choose the originals. */
 public final class PageNames {
     private static final int MAX_CHARS = 100;

@@ -17,13 +17,18 @@ class PageNamesTest {
 
     @Test
     void names_agreeWithTheRulesAsRegularExpressions() {
-        List<String> pieces = List.of("/", "/", "/a", "orders", "subscriptions", "7", "42", "X", "é", "\033");
+        List<String> pieces =
+                List.of("/", "/", "/a", "orders", "subscriptions", "7", "42", "X", "é", "\033");
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
-            String name = random.ints(random.nextInt(60), 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining("", "GET ", i % 2 == 0 ? "" : "?a=/b"));
+            String name =
+                    random.ints(random.nextInt(60), 0, pieces.size())
+                            .mapToObj(pieces::get)
+                            .collect(Collectors.joining("", "GET ", i % 2 == 0 ? "" : "?a=/b"));
 
             assertThat(PageNames.withoutTokens(name)).isEqualTo(expected(name, TOKEN));
-            assertThat(PageNames.pattern(name)).isEqualTo(expected(name, TOKEN + "|[0-9]+(?![^/])"));
+            assertThat(PageNames.pattern(name))
+                    .isEqualTo(expected(name, TOKEN + "|[0-9]+(?![^/])"));
         }
     }
 }

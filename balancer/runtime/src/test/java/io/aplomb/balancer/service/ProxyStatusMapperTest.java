@@ -25,17 +25,40 @@ class ProxyStatusMapperTest {
     @Test
     void requestsForTheMonitorUri_areNotThoseOfClients() throws Exception {
         int port = Ports.free();
-        String text = "frontend entry\n mode http\n bind 127.0.0.1:%d\n monitor-uri /alive\n".formatted(port);
-        ProxyConfig config = HaproxyConfig.load(List.of(new ConfigSource("test.cfg", text)), Map.of(), new DiskFiles(Path.of("/")), LoadOptions.forHost("test")).config();
-        ProxyServer server = ProxyServer.start(Check.present(config, "configuration"), new ServerOptions(1, Transport.best(), "test", EventSink.NONE), SystemClock.INSTANCE);
+        String text =
+                "frontend entry\n mode http\n bind 127.0.0.1:%d\n monitor-uri /alive\n"
+                        .formatted(port);
+        ProxyConfig config =
+                HaproxyConfig.load(
+                                List.of(new ConfigSource("test.cfg", text)),
+                                Map.of(),
+                                new DiskFiles(Path.of("/")),
+                                LoadOptions.forHost("test"))
+                        .config();
+        ProxyServer server =
+                ProxyServer.start(
+                        Check.present(config, "configuration"),
+                        new ServerOptions(1, Transport.best(), "test", EventSink.NONE),
+                        SystemClock.INSTANCE);
         try {
             for (String path : List.of("/alive", "/alive", "/", "/alive")) {
-                try (Wire client = ScriptedClient.connect(port).send("GET " + path + " HTTP/1.1\r\nHost: h\r\n\r\n")) {
-                    assertThat(client.readMessage()).startsWith(path.equals("/") ? "HTTP/1.1 503" : "HTTP/1.1 200");
+                try (Wire client =
+                        ScriptedClient.connect(port)
+                                .send("GET " + path + " HTTP/1.1\r\nHost: h\r\n\r\n")) {
+                    assertThat(client.readMessage())
+                            .startsWith(path.equals("/") ? "HTTP/1.1 503" : "HTTP/1.1 200");
                 }
             }
 
-            ProxyStatus.Traffic traffic = ProxyStatusMapper.of(server.statistics(), List.of(), server.engine().proxies(), List.of()).frontends().getFirst().traffic();
+            ProxyStatus.Traffic traffic =
+                    ProxyStatusMapper.of(
+                                    server.statistics(),
+                                    List.of(),
+                                    server.engine().proxies(),
+                                    List.of())
+                            .frontends()
+                            .getFirst()
+                            .traffic();
 
             assertThat(traffic.requests()).isEqualTo(1);
         } finally {

@@ -14,8 +14,9 @@ public record LoggedRequest(String application, String line, int status, long du
     private static final String END = " ms";
 
     /**
-     * Reads a line such as {@code web/node1 192.0.2.1 "GET / HTTP/1.1" 200 512 3 ms}, or returns empty if it has another format. A regular
-     * expression would be most of the cost of a request's history.
+     * Reads a line such as {@code web/node1 192.0.2.1 "GET / HTTP/1.1" 200 512 3 ms}, or returns
+     * empty if it has another format. A regular expression would be most of the cost of a request's
+     * history.
      */
     public static Optional<LoggedRequest> parse(String text) {
         int name = 0;
@@ -46,7 +47,8 @@ public record LoggedRequest(String application, String line, int status, long du
     String page() {
         int method = line.indexOf(' ');
         int version = line.indexOf(' ', method + 1);
-        String target = method < 0 ? "" : line.substring(method + 1, version < 0 ? line.length() : version);
+        String target =
+                method < 0 ? "" : line.substring(method + 1, version < 0 ? line.length() : version);
         // With HTTP/2, the target has the scheme and the host.
         int authority = target.startsWith("/") ? -1 : target.indexOf("://");
         if (authority >= 0) {

@@ -122,11 +122,13 @@ class UsageTest {
     @Test
     void lineOfAnotherFormat_isNoRequest() {
         String line = "web/a 192.0.2.1 \"GET /a b HTTP/1.1\" -1 0 -1 ms";
-        assertThat(LoggedRequest.parse(line)).contains(new LoggedRequest("web", "GET /a b HTTP/1.1", -1, 0));
+        assertThat(LoggedRequest.parse(line))
+                .contains(new LoggedRequest("web", "GET /a b HTTP/1.1", -1, 0));
         for (int length = 0; length < line.length(); length++) {
             assertThat(LoggedRequest.parse(line.substring(0, length))).isEmpty();
         }
-        assertThat(List.of(" ms", "a/ \"\" 1 2 ms", "a/ \"\" x 1 2 ms", "\"a/\" 1 1 2 ms")).allSatisfy(other -> assertThat(LoggedRequest.parse(other)).isEmpty());
+        assertThat(List.of(" ms", "a/ \"\" 1 2 ms", "a/ \"\" x 1 2 ms", "\"a/\" 1 1 2 ms"))
+                .allSatisfy(other -> assertThat(LoggedRequest.parse(other)).isEmpty());
     }
 
     @Test

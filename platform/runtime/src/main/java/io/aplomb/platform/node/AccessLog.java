@@ -103,7 +103,10 @@ final class AccessLog implements Closeable {
     private void resume() throws IOException {
         times = new LongSummaryStatistics();
         readCurrent(line -> times.accept(line.timeUs()));
-        resumedUs = segments().stream().mapToLong(LogArchive.Segment::lastUs).reduce(Math.max(0, times.getMax()), Math::max);
+        resumedUs =
+                segments().stream()
+                        .mapToLong(LogArchive.Segment::lastUs)
+                        .reduce(Math.max(0, times.getMax()), Math::max);
     }
 
     private void store(List<LogLine> lines, long nowUs) throws IOException {
@@ -113,7 +116,11 @@ final class AccessLog implements Closeable {
                 times.accept(line.timeUs());
                 text.append(line.stored());
             }
-            Files.write(current, text.toString().getBytes(StandardCharsets.UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.write(
+                    current,
+                    text.toString().getBytes(StandardCharsets.UTF_8),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
         }
         if (times.getMin() < nowUs - LogArchive.MAX_WAIT_US
                 || (!lines.isEmpty() && Files.size(current) > MAX_BYTES)) {

@@ -145,14 +145,17 @@ record LogArchive(Path directory) {
     /** Adds a file, unless there is no line. The file is on the disk when this returns. */
     void add(String log, Lines lines) throws IOException {
         LongSummaryStatistics times = new LongSummaryStatistics();
-        add(log, times, bytes -> {
-            Writer out = new OutputStreamWriter(bytes, StandardCharsets.UTF_8);
-            lines.forEach(line -> {
-                times.accept(line.timeUs());
-                out.write(line.stored());
-            });
-            out.flush();
-        });
+        add(
+                log,
+                times,
+                bytes -> {
+                    Writer out = new OutputStreamWriter(bytes, StandardCharsets.UTF_8);
+                    lines.forEach(line -> {
+                        times.accept(line.timeUs());
+                        out.write(line.stored());
+                    });
+                    out.flush();
+                });
     }
 
     /** Adds a copy of a file whose lines have the stored form, and these times. */

@@ -41,13 +41,14 @@ class LogForwarderTest {
 
     private void serve(ServerSocket listener, SSLContext keys) {
         while (!listener.isClosed()) {
-            try (Socket socket = listener.accept(); Socket tls = keys.getSocketFactory().createSocket(socket, null, true)) {
+            try (Socket socket = listener.accept();
+                    Socket tls = keys.getSocketFactory().createSocket(socket, null, true)) {
                 InputStream in = tls.getInputStream();
                 int length = 0;
                 for (int next = in.read(); next >= 0; next = in.read()) {
                     if (drops) {
                         socket.setSoLinger(true, 0);
-socket.close();
+                        socket.close();
                         break;
                     } else if (next == ' ') {
                         received.add(new String(in.readNBytes(length), StandardCharsets.UTF_8));
@@ -79,8 +80,7 @@ socket.close();
             throws Exception {
         long day = LogArchive.MAX_WAIT_US / SECOND_US;
         try (NamedTlsServer keys = new NamedTlsServer(directory, "dns:localhost", "");
-                ServerSocket listener =
-                        new ServerSocket(0, 0, InetAddress.getByName("localhost"));
+                ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName("localhost"));
                 OutputLogs logs = new OutputLogs(directory, archive(), _ -> "/up")) {
             Thread.ofVirtual().start(() -> serve(listener, keys.context()));
             Optional<String> authority = Optional.of(keys.certificate().toString());
