@@ -47,8 +47,7 @@ class LogForwarderTest {
                 int length = 0;
                 for (int next = in.read(); next >= 0; next = in.read()) {
                     if (drops) {
-                        socket.setSoLinger(true, 0);
-                        socket.close();
+                        reset(socket);
                         break;
                     } else if (next == ' ') {
                         received.add(new String(in.readNBytes(length), StandardCharsets.UTF_8));
@@ -59,6 +58,11 @@ class LogForwarderTest {
                 // The client has refused the certificate, or the test has ended.
             }
         }
+    }
+
+    private static void reset(Socket socket) throws IOException {
+        socket.setSoLinger(true, 0);
+        socket.close();
     }
 
     private void print(String text, long second) throws Exception {
