@@ -18,7 +18,7 @@ final class CommandOverview {
     private static final List<Group> GROUPS =
             List.of(
                     new Group("Build a whole platform", "init plan apply drill app"),
-                    new Group("Operate it", "maintain machine restore rebuild"),
+                    new Group("Operate it", "maintain machine restore rebuild ssh-key"),
                     new Group("Try it on this computer", "demo lab"),
                     new Group("See what happens", "status top logs history timeline availability"),
                     new Group("Find a problem", "doctor explain probe simulate report"),

@@ -21,7 +21,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,12 +61,10 @@ public final class Console implements Closeable {
     private final Sessions sessions;
     private final WebServer server;
 
-    private Console(ConsoleSettings settings, Platform platform) throws IOException {
-        TokenStore tokens = new TokenStore(settings.directory());
-        tokens.createInitialToken();
+    private Console(ConsoleSettings settings, Platform platform, TokenStore tokens, AuditLog audit)
+            throws IOException {
         this.originCheck = new OriginCheck(settings.names());
         originCheck.accept(settings.address().getHostString());
-        AuditLog audit = new AuditLog(settings.directory());
         this.live = new StatusSampler(platform, JsonResponses.GSON);
         this.sessions = new Sessions(tokens, SystemClock.INSTANCE);
         this.api =
@@ -96,9 +93,18 @@ public final class Console implements Closeable {
         }
     }
 
-    /** Starts the console. */
+    /** Starts a console that has its own tokens and audit log, and creates its first token. */
     public static Console start(ConsoleSettings settings, Platform platform) throws IOException {
-        return new Console(settings, platform);
+        TokenStore tokens = new TokenStore(settings.directory());
+        tokens.createInitialToken();
+        return start(settings, platform, tokens, new AuditLog(settings.directory()));
+    }
+
+    /** Starts a console with the tokens and the audit log of a machine. */
+    public static Console start(
+            ConsoleSettings settings, Platform platform, TokenStore tokens, AuditLog audit)
+            throws IOException {
+        return new Console(settings, platform, tokens, audit);
     }
 
     /** Returns the listening address. */
@@ -107,13 +113,11 @@ public final class Console implements Closeable {
     }
 
     /**
-     * Returns the URL fragment of a link that logs the administrator in once, within ten minutes.
-     * Browsers do not send fragments, so servers do not log them.
-     *
-     * @return empty if there is no administrator
+     * Returns the URL fragment of a link that logs someone in once, within ten minutes. Browsers do
+     * not send fragments, so servers do not log them.
      */
-    public Optional<String> invitation() throws IOException {
-        return sessions.invite().map(code -> "#log-in=" + code);
+    public String invitation(Sessions.Owner owner) {
+        return "#log-in=" + sessions.invite(owner);
     }
 
     private Reply handle(Request request) {

@@ -2,6 +2,7 @@ package io.aplomb.console;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.aplomb.console.access.Caller;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.backend.Platform;
@@ -60,8 +61,8 @@ public final class RunningConsole implements Closeable {
     }
 
     /** See {@link Console#invitation}. */
-    public String invitation() throws IOException {
-        return console.invitation().orElseThrow();
+    public String invitation() {
+        return console.invitation(() -> Optional.of(new Caller("admin", Role.ADMIN)));
     }
 
     /** Returns the console's token store. */

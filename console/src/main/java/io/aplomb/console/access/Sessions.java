@@ -35,10 +35,23 @@ public final class Sessions {
 
     private @Nullable Invitation invitation;
 
-    private record Session(String tokenHash, long usedNs) {}
+    /** The source of a session's identity, which is asked at each request. */
+    public interface Owner {
+        /** Returns the caller, or empty once the access has ended. */
+        Optional<Caller> caller() throws IOException;
+    }
+
+    private record TokenOwner(TokenStore tokens, String hash) implements Owner {
+        @Override
+        public Optional<Caller> caller() throws IOException {
+            return tokens.holderOfHash(hash);
+        }
+    }
+
+    private record Session(Owner owner, long usedNs) {}
 
     /** A one-time login code, stored as a hash, with its expiry time. */
-    private record Invitation(String hash, String tokenHash, long untilNs) {}
+    private record Invitation(String hash, Owner owner, long untilNs) {}
 
     public Sessions(TokenStore tokens, Clock clock) {
         this.tokens = tokens;
@@ -46,23 +59,15 @@ public final class Sessions {
     }
 
     /**
-     * Returns a one-time code that opens an administrator session within ten minutes. It replaces
-     * any earlier code.
-     *
-     * @return empty if there is no administrator
+     * Returns a one-time code that opens a session within ten minutes. It replaces any earlier
+     * code.
      */
-    public synchronized Optional<String> invite() throws IOException {
-        Optional<String> administrator = tokens.hashOfAdministrator();
-        if (administrator.isEmpty()) {
-            return Optional.empty();
-        }
+    public synchronized String invite(Owner owner) {
         String code = Secret.generate();
         invitation =
                 new Invitation(
-                        Secret.hash(code),
-                        administrator.get(),
-                        clock.monotonicNs() + INVITATION_TIMEOUT_NS);
-        return Optional.of(code);
+                        Secret.hash(code), owner, clock.monotonicNs() + INVITATION_TIMEOUT_NS);
+        return code;
     }
 
     /**
@@ -71,13 +76,13 @@ public final class Sessions {
      * @return the session identifier, each half of which is a secret; empty if the token is invalid
      */
     public synchronized Optional<String> open(String token) throws IOException {
-        String tokenHash = redeemInvitation(Secret.hash(token));
-        if (tokens.holderOfHash(tokenHash).isEmpty()) {
+        Owner owner = ownerOf(Secret.hash(token));
+        if (owner.caller().isEmpty()) {
             return Optional.empty();
         }
         List<String> same = new ArrayList<>();
         sessions.forEach((hash, session) -> {
-            if (session.tokenHash().equals(tokenHash)) {
+            if (session.owner().equals(owner)) {
                 same.add(hash);
             }
         });
@@ -87,21 +92,19 @@ public final class Sessions {
             sessions.remove(sessions.keySet().iterator().next());
         }
         String identifier = Secret.generate() + Secret.generate();
-        sessions.put(Secret.hash(identifier), new Session(tokenHash, clock.monotonicNs()));
+        sessions.put(Secret.hash(identifier), new Session(owner, clock.monotonicNs()));
         return Optional.of(identifier);
     }
 
-    /**
-     * Consumes the invitation if the hash matches it, and returns its token's hash unless it has
-     * expired. Otherwise returns the argument.
-     */
-    private String redeemInvitation(String hash) {
+    /** Returns the owner of a token's hash, or of the invitation's, which it consumes. */
+    private Owner ownerOf(String hash) {
+        Owner ofToken = new TokenOwner(tokens, hash);
         Invitation open = invitation;
         if (open == null || !Secret.constantTimeEquals(open.hash(), hash)) {
-            return hash;
+            return ofToken;
         }
         invitation = null;
-        return clock.monotonicNs() - open.untilNs() < 0 ? open.tokenHash() : hash;
+        return clock.monotonicNs() - open.untilNs() < 0 ? open.owner() : ofToken;
     }
 
     /**
@@ -118,9 +121,9 @@ public final class Sessions {
         Optional<Caller> holder =
                 nowNs - session.usedNs() > IDLE_TIMEOUT_NS
                         ? Optional.empty()
-                        : tokens.holderOfHash(session.tokenHash());
+                        : session.owner().caller();
         if (holder.isPresent()) {
-            sessions.put(hash, new Session(session.tokenHash(), nowNs));
+            sessions.put(hash, new Session(session.owner(), nowNs));
         } else {
             sessions.remove(hash);
         }

@@ -9,20 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * File-based store of the console's API tokens, which holds only their hashes. Several processes
- * may modify it concurrently; each sees the others' changes on its next access. Thread-safe.
+ * A machine's file of {@link Credential}s. In a cluster, it is a copy of the {@link
+ * SharedCredentials}, and changes go to the cluster. Several processes may modify it concurrently;
+ * each sees the others' changes on its next access. Thread-safe.
  */
 public final class TokenStore {
-
-    /** The file that receives the initial token; only its owner can read it. */
-    public static final String FIRST_TOKEN_FILE = "admin-token";
-
+    private static final String FIRST_TOKEN_FILE = "admin-token";
     private static final String FILE = "tokens.json";
     private static final String LOCK_FILE = "tokens.lock";
     private static final String FIRST_NAME = "admin";
@@ -30,16 +29,13 @@ public final class TokenStore {
     /** Makes tokens recognizable to users and secret scanners. */
     private static final String PREFIX = "aplomb_";
 
-    /** Restricted because names appear in logs and URLs. */
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
-
-    /** Bounded because each request is compared with every token. */
-    private static final int MAX_TOKENS = 1_000;
+    /** A process can hold the lock of a file only once, and the daemon has two stores. */
+    private static final Object WRITING = new Object();
 
     private final Path directory;
+    private final Supplier<Optional<Cluster>> cluster;
     private final Gson gson = new GsonBuilder().setPrettyPrinting().create();
-
-    private List<Entry> entries = List.of();
+    private List<Credential> entries = List.of();
     private String loadedVersion = "";
 
     /**
@@ -49,36 +45,54 @@ public final class TokenStore {
      */
     public record Token(String name, Role role, long madeMs) {}
 
-    private record Entry(String name, Role role, long madeMs, String hash) {}
+    /** The changes of a cluster's credentials. Each returns when this machine's copy has it. */
+    public interface Cluster {
+        /** Adds a credential, and returns false if its name is taken. */
+        boolean add(Credential credential) throws IOException;
+
+        /** Removes a credential, and returns false if none has the name. */
+        boolean remove(String name) throws IOException;
+    }
 
     /**
+     * Opens a store that changes only its own file.
+     *
      * @param directory the console's directory; created if missing
      */
     public TokenStore(Path directory) throws IOException {
-        this.directory = PrivateFiles.ensureDirectory(directory);
+        this(directory, Optional::empty);
     }
 
     /**
-     * Creates an administrator token and writes it to a file, unless a token already exists.
+     * @param cluster supplies the machine's cluster while it has one
+     */
+    public TokenStore(Path directory, Supplier<Optional<Cluster>> cluster) throws IOException {
+        this.directory = PrivateFiles.ensureDirectory(directory);
+        this.cluster = cluster;
+    }
+
+    /**
+     * Creates an administrator token and writes it to a file, unless a token already exists. That
+     * needs no quorum: a cluster adopts the token later.
      *
      * @return the file; empty if a token already exists
      */
-    public synchronized Optional<Path> createInitialToken() throws IOException {
-        if (!tokens().isEmpty()) {
+    public Optional<Path> createInitialToken() throws IOException {
+        String text = PREFIX + Secret.generate();
+        if (!tokens().isEmpty() || !addHere(token(FIRST_NAME, Role.ADMIN, text))) {
             return Optional.empty();
         }
         Path file = directory.resolve(FIRST_TOKEN_FILE);
-        Optional<String> text = add(FIRST_NAME, Role.ADMIN);
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        PrivateFiles.write(file, text.get() + "\n");
+        PrivateFiles.write(file, text + "\n");
         return Optional.of(file);
     }
 
-    /** Returns whether a token name is valid: at most 64 letters, digits and {@code . _ @ -}. */
-    public static boolean isValidName(String name) {
-        return NAME.matcher(name).matches();
+    /** Returns the file of the initial token, if this machine has one that is still valid. */
+    public Optional<Path> initialTokenFile() throws IOException {
+        Path file = directory.resolve(FIRST_TOKEN_FILE);
+        return Files.exists(file)
+                ? holder(Files.readString(file).strip()).map(_ -> file)
+                : Optional.empty();
     }
 
     /**
@@ -86,43 +100,72 @@ public final class TokenStore {
      *
      * @return its secret, which cannot be retrieved later; empty if the name is taken
      */
-    public synchronized Optional<String> add(String name, Role role) throws IOException {
-        if (!isValidName(name)) {
+    public Optional<String> add(String name, Role role) throws IOException {
+        if (!Credential.isValidName(name)) {
             throw new IllegalArgumentException("invalid token name: " + name);
         }
-        try (FileChannel _ = lock()) {
-            load();
-            if (find(name).isPresent()) {
-                return Optional.empty();
-            }
-            if (entries.size() >= MAX_TOKENS) {
-                throw new IOException("There are " + MAX_TOKENS + " tokens; remove some first.");
-            }
-            String text = PREFIX + Secret.generate();
-            List<Entry> more = new ArrayList<>(entries);
-            more.add(new Entry(name, role, System.currentTimeMillis(), Secret.hash(text)));
-            store(more);
-            return Optional.of(text);
+        String text = PREFIX + Secret.generate();
+        Credential token = token(name, role, text);
+        Optional<Cluster> shared = cluster.get();
+        boolean added = shared.isPresent() ? shared.get().add(token) : addHere(token);
+        return added ? Optional.of(text) : Optional.empty();
+    }
+
+    private static Credential token(String name, Role role, String text) {
+        return new Credential(
+                name, role, System.currentTimeMillis(), Secret.hash(text), null, false);
+    }
+
+    private boolean addHere(Credential added) throws IOException {
+        if (all().size() >= Credential.MAX_COUNT) {
+            throw new IOException("there are too many tokens and keys; remove some first");
+        }
+        return change(known ->
+                known.stream().anyMatch(each -> each.name().equals(added.name()))
+                        ? known
+                        : Stream.concat(known.stream(), Stream.of(added)).toList());
+    }
+
+    /** Removes a token or a key. Returns false if none has that name. */
+    public boolean remove(String name) throws IOException {
+        Optional<Cluster> shared = cluster.get();
+        return shared.isPresent()
+                ? shared.get().remove(name)
+                : change(
+                        known -> known.stream().filter(each -> !each.name().equals(name)).toList());
+    }
+
+    /** Makes the file a copy of a cluster's credentials. Those that await adoption remain. */
+    public void copy(SharedCredentials shared) throws IOException {
+        List<Credential> known = all();
+        if (!shared.replacing(known).equals(known)) {
+            change(shared::replacing);
         }
     }
 
-    /** Removes a token. Returns false if none has that name. */
-    public synchronized boolean remove(String name) throws IOException {
-        try (FileChannel _ = lock()) {
-            load();
-            List<Entry> fewer = new ArrayList<>(entries);
-            if (!fewer.removeIf(entry -> entry.name().equals(name))) {
-                return false;
+    private synchronized boolean change(UnaryOperator<List<Credential>> change) throws IOException {
+        synchronized (WRITING) {
+            try (FileChannel _ = PrivateFiles.lock(directory.resolve(LOCK_FILE))) {
+                List<Credential> next = change.apply(all());
+                boolean changed = !next.equals(entries);
+                if (changed) {
+                    store(next);
+                }
+                return changed;
             }
-            store(fewer);
-            return true;
         }
+    }
+
+    /** Returns all tokens and keys in order of creation. */
+    public synchronized List<Credential> all() throws IOException {
+        load();
+        return entries;
     }
 
     /** Returns all tokens in order of creation. */
-    public synchronized List<Token> tokens() throws IOException {
-        load();
-        return entries.stream()
+    public List<Token> tokens() throws IOException {
+        return all().stream()
+                .filter(entry -> !entry.isKey())
                 .map(entry -> new Token(entry.name(), entry.role(), entry.madeMs()))
                 .toList();
     }
@@ -133,35 +176,18 @@ public final class TokenStore {
     }
 
     /**
-     * Returns the holder of the token with this hash. Compares every entry, so timing does not
+     * Returns the holder of the credential with this hash. Compares every entry, so timing does not
      * reveal which one matched.
      */
-    synchronized Optional<Caller> holderOfHash(String hash) throws IOException {
+    public synchronized Optional<Caller> holderOfHash(String hash) throws IOException {
         load();
         Optional<Caller> holder = Optional.empty();
-        for (Entry entry : entries) {
+        for (Credential entry : entries) {
             if (Secret.constantTimeEquals(entry.hash(), hash)) {
                 holder = Optional.of(new Caller(entry.name(), entry.role()));
             }
         }
         return holder;
-    }
-
-    /** Returns the hash of the oldest administrator token. */
-    synchronized Optional<String> hashOfAdministrator() throws IOException {
-        load();
-        return entries.stream()
-                .filter(entry -> entry.role() == Role.ADMIN)
-                .map(Entry::hash)
-                .findFirst();
-    }
-
-    private Optional<Entry> find(String name) {
-        return entries.stream().filter(entry -> entry.name().equals(name)).findFirst();
-    }
-
-    private FileChannel lock() throws IOException {
-        return PrivateFiles.lock(directory.resolve(LOCK_FILE));
     }
 
     /** Reloads the file if it has changed. */
@@ -172,18 +198,20 @@ public final class TokenStore {
             if (now.equals(loadedVersion)) {
                 return;
             }
-            Entry[] read = gson.fromJson(Files.readString(file), Entry[].class);
+            Credential[] read = gson.fromJson(Files.readString(file), Credential[].class);
             entries = read == null ? List.of() : List.of(read);
             loadedVersion = now;
         } catch (NoSuchFileException none) {
             entries = List.of();
             loadedVersion = "";
         } catch (JsonParseException | NullPointerException broken) {
-            throw new IOException(file + " is corrupt. Delete it to reset all tokens.", broken);
+            throw new IOException(
+                    file + " is corrupt; delete it. Only the tokens of a cluster will remain.",
+                    broken);
         }
     }
 
-    private void store(List<Entry> changed) throws IOException {
+    private void store(List<Credential> changed) throws IOException {
         Path file = directory.resolve(FILE);
         PrivateFiles.write(file, gson.toJson(changed) + "\n");
         entries = List.copyOf(changed);

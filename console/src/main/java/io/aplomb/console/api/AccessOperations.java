@@ -3,9 +3,9 @@ package io.aplomb.console.api;
 import com.google.gson.reflect.TypeToken;
 import io.aplomb.console.access.Authenticator;
 import io.aplomb.console.access.Caller;
+import io.aplomb.console.access.Credential;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.SessionCookie;
-import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.access.TokenStore.Token;
 import io.aplomb.console.api.ApiOperation.AuditMode;
 import io.aplomb.console.api.ApiOperation.Kind;
@@ -110,13 +110,13 @@ final class AccessOperations {
         table.get(
                 "/audit",
                 Role.ADMIN,
-                "Returns the audit log, newest first.",
+                "Returns the audit logs of the machines that answer, newest first.",
                 List.of(new Query("lines", Kind.NUMBER, "200", "number of entries")),
                 TypeToken.getParameterized(List.class, AuditEntry.class).getType(),
                 call ->
                         JsonResponses.reply(
                                 services.audit()
-                                        .newest(
+                                        .newestOfCluster(
                                                 call.number(
                                                         "lines",
                                                         DEFAULT_AUDIT_ENTRIES,
@@ -146,10 +146,10 @@ final class AccessOperations {
 
     private Reply create(ApiCall call) throws IOException, HttpStatusException {
         NewToken body = call.body(NewToken.class);
-        if (!TokenStore.isValidName(body.name())) {
+        if (!Credential.isValidName(body.name())) {
             throw new HttpStatusException(
                     HttpStatusException.BAD_REQUEST,
-                    "'name' must consist of at most 64 letters, digits and . _ @ -.",
+                    "'name' must consist of " + Credential.NAME_RULE + ".",
                     "");
         }
         String text =

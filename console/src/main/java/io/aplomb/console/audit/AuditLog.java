@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ public final class AuditLog {
 
     private final Path directory;
     private final int fileBytes;
+    private final OtherLogs others;
     private final Gson gson = new GsonBuilder().disableHtmlEscaping().create();
 
     /**
@@ -53,6 +56,17 @@ public final class AuditLog {
     /** The author of an action; see {@link AuditEntry} for the components. */
     public record Author(String name, String role, String from) {}
 
+    /** The logs of the cluster's other machines. */
+    public interface OtherLogs {
+        /** Returns the latest entries of each machine that answers, in any order. */
+        List<AuditEntry> newest(int count);
+    }
+
+    /** Opens or creates the log of a cluster's machine. */
+    public AuditLog(Path directory, OtherLogs others) throws IOException {
+        this(directory, FILE_BYTES, others);
+    }
+
     /** Opens or creates the log in an existing directory. */
     public AuditLog(Path directory) throws IOException {
         this(directory, FILE_BYTES);
@@ -60,6 +74,11 @@ public final class AuditLog {
 
     /** Opens the log with a custom rotation size. */
     AuditLog(Path directory, int fileBytes) throws IOException {
+        this(directory, fileBytes, _ -> List.of());
+    }
+
+    private AuditLog(Path directory, int fileBytes, OtherLogs others) throws IOException {
+        this.others = others;
         this.directory = directory;
         this.fileBytes = fileBytes;
         PrivateFiles.ensureFile(file(0)); // Fail early if the log cannot be created.
@@ -107,6 +126,14 @@ public final class AuditLog {
     /** Records the outcome of an action. */
     public synchronized void end(AuditEntry entry, String outcome) throws IOException {
         write(entry.ended(truncated(outcome)));
+    }
+
+    /** Like {@link #newest}, with the entries of the other machines. */
+    public List<AuditEntry> newestOfCluster(int count) throws IOException {
+        return Stream.concat(newest(count).stream(), others.newest(count).stream())
+                .sorted(Comparator.comparingLong(AuditEntry::id).reversed())
+                .limit(count)
+                .toList();
     }
 
     /** Returns the latest entries, newest first, each with its latest outcome. */

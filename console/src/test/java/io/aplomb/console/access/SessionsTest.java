@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.base.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,11 +67,11 @@ class SessionsTest {
 
     @Test
     void invitation_opensOneSession_withinTenMinutes() throws IOException {
-        String code = sessions.invite().orElseThrow();
+        String code = sessions.invite(() -> Optional.of(MARIE));
         assertThat(sessions.caller(sessions.open(code).orElseThrow())).contains(MARIE);
         assertThat(sessions.open(code)).isEmpty();
 
-        String late = sessions.invite().orElseThrow();
+        String late = sessions.invite(() -> Optional.of(MARIE));
         nowNs += TimeUnit.MINUTES.toNanos(11);
         assertThat(sessions.open(late)).isEmpty();
     }

@@ -333,12 +333,12 @@ class BrowserTest {
         logIn(Role.ADMIN);
         browser.press("Access");
         browser.press("New token");
-        browser.fill("dialog input[name=name]", "two words");
+        browser.fill("dialog input[name=name]", "a/b");
         browser.key(Keys.ENTER);
         browser.until("the reason", () -> browser.text("dialog [role=alert]").contains("letters"));
 
         assertThat(browser.run("return document.querySelector('dialog input').value"))
-                .isEqualTo("two words");
+                .isEqualTo("a/b");
         browser.until("the attempt", () -> browser.text("main").contains("POST /tokens"));
     }
 

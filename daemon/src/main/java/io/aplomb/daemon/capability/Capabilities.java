@@ -38,6 +38,7 @@ public final class Capabilities {
                 List.of(
                         new FingerprintService(state, sites),
                         new AlertTestService(),
+                        new AccessService(state),
                         new DatabaseService(databases, backups),
                         new VolumeService(new Volumes(state), new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),

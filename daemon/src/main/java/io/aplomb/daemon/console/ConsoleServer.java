@@ -2,21 +2,25 @@ package io.aplomb.daemon.console;
 
 import io.aplomb.console.Console;
 import io.aplomb.console.ConsoleSettings;
-import io.aplomb.console.access.TokenStore;
+import io.aplomb.console.access.Sessions;
+import io.aplomb.daemon.access.MachineAccess;
 import io.aplomb.daemon.platform.AplombPlatform;
-import io.aplomb.host.process.StateLocation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
-import java.nio.file.Files;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A running console, in the daemon or in {@code aplomb console}. Thread-safe. */
 public final class ConsoleServer implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.console");
+
     private final Prepared prepared;
     private final Console console;
 
@@ -24,16 +28,25 @@ public final class ConsoleServer implements Closeable {
     public static final class Prepared {
         private final ConsoleSettings settings;
         private final String certificateNotice;
+        private final MachineAccess access;
 
-        private Prepared(ConsoleSettings settings, String certificateNotice) {
+        private Prepared(ConsoleSettings settings, String certificateNotice, MachineAccess access) {
+            this.access = access;
             this.settings = settings;
             this.certificateNotice = certificateNotice;
         }
 
-        /** Starts listening. */
+        /** Starts listening. If there is no token yet, it creates one for the administrator. */
         public ConsoleServer start(AplombPlatform platform) throws IOException {
+            access.tokens().createInitialToken();
+            return listen(platform);
+        }
+
+        /** Starts listening, for someone who logs in with an invitation. */
+        ConsoleServer listen(AplombPlatform platform) throws IOException {
             try {
-                return new ConsoleServer(this, Console.start(settings, platform));
+                return new ConsoleServer(
+                        this, Console.start(settings, platform, access.tokens(), access.audit()));
             } catch (BindException refused) {
                 throw ConsoleErrors.of(refused, settings.address());
             }
@@ -48,7 +61,7 @@ public final class ConsoleServer implements Closeable {
     /** Loads or creates the certificate. */
     public static Prepared prepare(ConsoleOptions options, Map<String, String> environment)
             throws IOException {
-        Path directory = directory(environment);
+        Path directory = MachineAccess.directory(environment);
         Optional<ConsoleCertificate> certificate = certificate(options, directory);
         return new Prepared(
                 new ConsoleSettings(
@@ -56,14 +69,8 @@ public final class ConsoleServer implements Closeable {
                         certificate.map(ConsoleCertificate::context),
                         directory,
                         options.hosts()),
-                certificate.map(ConsoleCertificate::notice).orElse(""));
-    }
-
-    /** Returns the directory for the console's tokens and audit log. */
-    static Path directory(Map<String, String> environment) throws IOException {
-        return StateLocation.of(environment)
-                .orElseThrow(() -> new IOException("there is no HOME to keep tokens in"))
-                .resolve("console");
+                certificate.map(ConsoleCertificate::notice).orElse(""),
+                new MachineAccess(environment, warning -> LOG.warn("{}", warning)));
     }
 
     /**
@@ -80,26 +87,29 @@ public final class ConsoleServer implements Closeable {
                 : Optional.of(ConsoleCertificate.selfSigned(directory));
     }
 
-    /**
-     * Returns the lines that explain how to reach the console.
-     *
-     * @param withLogin whether to include the link that logs in, which must not go to a log
-     */
-    public List<String> notices(boolean withLogin) throws IOException {
-        String url = ConsoleAddress.url(console.address(), prepared.settings.tls().isPresent());
-        List<String> lines = new ArrayList<>(List.of("The console is at " + url));
-        if (withLogin) {
-            console.invitation()
-                    .ifPresent(fragment ->
-                            lines.add(
-                                    "This link logs you in as administrator, once and within ten minutes: "
-                                            + url
-                                            + fragment));
-        }
-        Path token = prepared.settings.directory().resolve(TokenStore.FIRST_TOKEN_FILE);
-        if (Files.exists(token)) {
-            lines.add("The administrator's token, to log in with, is in " + token);
-        }
+    /** Returns the listening address. */
+    InetSocketAddress address() {
+        return console.address();
+    }
+
+    /** Returns the fragment of a link that logs someone in. It must not go to a log. */
+    String invitation(Sessions.Owner owner) {
+        return console.invitation(owner);
+    }
+
+    /** Returns the URL to open in a browser. */
+    String url() {
+        return ConsoleAddress.url(console.address(), prepared.settings.tls().isPresent());
+    }
+
+    /** Returns the lines that explain how to reach the console. */
+    public List<String> notices() throws IOException {
+        List<String> lines = new ArrayList<>(List.of("The console is at " + url()));
+        prepared.access
+                .tokens()
+                .initialTokenFile()
+                .ifPresent(file ->
+                        lines.add("The administrator's token, to log in with, is in " + file));
         if (!prepared.certificateNotice.isEmpty()) {
             lines.add(prepared.certificateNotice);
         }

@@ -1,14 +1,15 @@
 package io.aplomb.daemon.console;
 
+import io.aplomb.base.ShellQuoting;
 import io.aplomb.base.command.Arguments;
+import io.aplomb.console.access.Credential;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.audit.AuditEntry;
-import io.aplomb.console.audit.AuditLog;
 import io.aplomb.console.audit.AuditLog.Author;
+import io.aplomb.daemon.access.MachineAccess;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -22,16 +23,15 @@ final class TokenCommandRunner {
     /** Takes the place of the client address in the audit log. */
     private static final String TERMINAL = "terminal";
 
-    private final Path directory;
+    private final MachineAccess access;
     private final Author author;
     private final PrintStream out;
 
     /**
-     * @param directory the console's directory
      * @param user the calling user, for the audit log
      */
-    TokenCommandRunner(Path directory, String user, PrintStream out) {
-        this.directory = directory;
+    TokenCommandRunner(MachineAccess access, String user, PrintStream out) {
+        this.access = access;
         this.author = new Author(user, "", TERMINAL);
         this.out = out;
     }
@@ -42,7 +42,7 @@ final class TokenCommandRunner {
      * @throws IOException with a message for the operator
      */
     void run(Arguments command) throws IOException {
-        TokenStore tokens = new TokenStore(directory);
+        TokenStore tokens = access.tokens();
         switch (command.name()) {
             case ConsoleSpec.ADD -> add(tokens, command);
             case ConsoleSpec.REMOVE -> remove(tokens, name(command));
@@ -57,10 +57,9 @@ final class TokenCommandRunner {
 
     private void add(TokenStore tokens, Arguments command) throws IOException {
         String name = name(command);
-        if (!TokenStore.isValidName(name)) {
+        if (!Credential.isValidName(name)) {
             throw new IOException(
-                    "'%s' is not a valid name: use at most 64 letters, digits and . _ @ -"
-                            .formatted(name));
+                    "'%s' is not a valid name: use %s".formatted(name, Credential.NAME_RULE));
         }
         String label = command.value(ConsoleSpec.ROLE, Role.VIEWER.label());
         Role role =
@@ -76,8 +75,8 @@ final class TokenCommandRunner {
                 text.orElseThrow(() ->
                         new IOException(
                                 ("token '%1$s' already exists; remove it first:"
-                                                + " aplomb console token remove %1$s")
-                                        .formatted(name))));
+                                                + " aplomb console token remove %2$s")
+                                        .formatted(name, ShellQuoting.quoted(name)))));
     }
 
     private void remove(TokenStore tokens, String name) throws IOException {
@@ -91,11 +90,11 @@ final class TokenCommandRunner {
     }
 
     private AuditEntry begin(String what) throws IOException {
-        return new AuditLog(directory).begin(author, System.currentTimeMillis(), what);
+        return access.audit().begin(author, System.currentTimeMillis(), what);
     }
 
     private void end(AuditEntry entry, boolean done) throws IOException {
-        new AuditLog(directory).end(entry, done ? "done" : "not done");
+        access.audit().end(entry, done ? "done" : "not done");
     }
 
     private void list(TokenStore tokens) throws IOException {

@@ -58,7 +58,7 @@ final class ConsoleComponent implements Component {
         } finally {
             running = new Running(options, certificateMs, server);
         }
-        server.notices(false).forEach(notice -> LOG.info("{}", notice));
+        server.notices().forEach(notice -> LOG.info("{}", notice));
         return new ActionOutcome(true, "");
     }
 

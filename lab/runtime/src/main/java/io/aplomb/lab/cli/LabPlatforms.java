@@ -5,6 +5,7 @@ import io.aplomb.lab.IsolationMode;
 import io.aplomb.lab.Lab;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.Source;
+import io.aplomb.platform.cli.ConsoleTunnel;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformSpec;
 import io.aplomb.platform.cli.SiteRuns;
@@ -44,7 +45,7 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                 && (!name.isEmpty() || !Files.exists(Path.of(invocation.file())))) {
             Path lab = labs.directory(LabCommand.selectLab(labs, name));
             List<String> machines = invocation.machine().map(List::of).orElse(running(lab));
-            return runOn(lab, firstMember(lab, machines), invocation.tokens());
+            return run(lab, firstMember(lab, machines), invocation);
         }
         PlatformFile file = Source.describe(invocation.file());
         if (name.isEmpty() && labs.isUp(file.main().name())) {
@@ -62,8 +63,16 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
                             invocation
                                     .with(PlatformSpec.LAB_DIRECTORY + "=" + lab)
                                     .localArguments());
-            default -> runOn(lab, firstMember(lab, Target.machines(invocation, file)), tokens);
+            default -> run(lab, firstMember(lab, Target.machines(invocation, file)), invocation);
         };
+    }
+
+    private int run(Path lab, String machine, Invocation invocation)
+            throws IOException, InterruptedException {
+        return ConsoleTunnel.isNeeded(invocation)
+                ? ConsoleTunnel.of(invocation, out)
+                        .run(machine, command(lab, machine, ConsoleTunnel.ARGUMENTS))
+                : runOn(lab, machine, invocation.localArguments());
     }
 
     /** The execution of a command line at its {@link Target}. */
@@ -143,6 +152,17 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
 
     /** Runs Aplomb on a machine, in this directory and at this terminal. */
     int runOn(Path lab, String machine, List<String> arguments) throws IOException {
+        try {
+            return command(lab, machine, arguments).inheritIO().start().waitFor();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return FAILED;
+        }
+    }
+
+    /** Returns the command that runs Aplomb on a machine, once its daemon has started. */
+    private ProcessBuilder command(Path lab, String machine, List<String> arguments)
+            throws IOException, InterruptedException {
         List<String> request =
                 new ArrayList<>(
                         List.of(
@@ -156,17 +176,12 @@ public record LabPlatforms(Map<String, String> environment, PrintStream out, Pri
         SocketLabControl control = new SocketLabControl(lab);
         List<String> command = List.of(control.ask(request).split("\0", -1));
         out.flush();
-        try {
-            if (control.runsDaemon(machine) && Files.exists(control.state(machine).path())) {
-                awaitDaemon(control.state(machine).socket());
-            }
-            ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-            builder.environment().keySet().removeAll(LabStart.HOST_VARIABLES);
-            return builder.start().waitFor();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return FAILED;
+        if (control.runsDaemon(machine) && Files.exists(control.state(machine).path())) {
+            awaitDaemon(control.state(machine).socket());
         }
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeAll(LabStart.HOST_VARIABLES);
+        return builder;
     }
 
     /** Returns the cluster as a machine of the lab in a directory sees it, once its daemon runs. */

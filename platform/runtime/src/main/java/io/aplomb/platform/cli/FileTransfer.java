@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A command line for {@code ssh}, with the files of this computer that it names. The command gets
@@ -98,6 +99,7 @@ record FileTransfer(
                     files.addAll(operand(line, line.operands().size() - 1, Use.READ));
                 }
             }
+            case SshKeyCommand.NAME -> files.addAll(operand(line, 2, Use.READ));
             case "backup" -> {
                 files.addAll(option(line, "--known-hosts", Use.READ));
                 if (line.arguments().indexOf("import-key") == 0) {
@@ -170,7 +172,11 @@ record FileTransfer(
 
     /** Runs the command on a machine, and returns its exit code. */
     int run(Ssh ssh) throws IOException, InterruptedException {
-        if (files.isEmpty() && bundle.isEmpty()) {
+        if (ssh.restricted()) {
+            // The machine refuses every command that names a file.
+            return ssh.attach(
+                    Stream.concat(Stream.of("aplomb"), invocation.tokens().stream()).toList());
+        } else if (files.isEmpty() && bundle.isEmpty()) {
             return ssh.attach(aplomb(ssh, invocation.tokens()));
         }
         String directory = lastLine(ssh, CREATE_DIRECTORY, List.of());

@@ -44,7 +44,7 @@ public record Invocation(
     private static final Set<String> OTHERS =
             Set.of(
                     "app", "status", "top", "logs", "doctor", "report", "db", "volume", "mirror",
-                    "backup", "restore", "history", "site", "secret", "console");
+                    "backup", "restore", "history", "site", "secret", "console", "ssh-key");
 
     /** The commands of pcs that the status advises, which must work where the status does. */
     private static final Map<String, Set<String>> ADVISED =

@@ -77,6 +77,8 @@ public record PlatformCommands(
                 case "apply" -> apply(command);
                 case "app" -> new AppCommands(cluster(), environment, in, out, err).run(command);
                 case "machine" -> apply(source(command), command, Set.copyOf(command.operands()));
+                case SshKeyCommand.NAME ->
+                        new SshKeyCommand(environment, in, out, err).run(command);
                 case "maintain" -> maintain(command);
                 case "rebuild" -> rebuild(command);
                 case "history" -> {

@@ -27,6 +27,7 @@ public final class PlatformSpec {
                     "machine",
                     "maintain",
                     "history",
+                    SshKeyCommand.NAME,
                     "restore",
                     "rebuild");
 

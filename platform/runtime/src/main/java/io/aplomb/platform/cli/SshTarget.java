@@ -47,8 +47,11 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
     /** Runs a command, and returns its exit code, or 255 if the connection is lost. */
     public int run(Invocation invocation) throws IOException, InterruptedException {
         if (ConsoleTunnel.isNeeded(invocation)) {
-            return ConsoleTunnel.of(invocation)
-                    .run(firstRunning(invocation, Source.describe(invocation.file())));
+            ConsoleTunnel tunnel = ConsoleTunnel.of(invocation, out);
+            Ssh ssh = firstRunning(invocation, Source.describe(invocation.file()));
+            List<String> command = new ArrayList<>(ConsoleTunnel.ARGUMENTS);
+            command.addFirst("aplomb");
+            return tunnel.run(ssh.machine(), ssh.piped(command));
         }
         Optional<Arguments> dump = DataCommands.parse(invocation, DataCommands.DUMP);
         if (dump.isPresent()) {

@@ -55,10 +55,6 @@ public enum Target {
             }
             return SSH;
         } else if (invocation.lab().isPresent()) {
-            if (ConsoleTunnel.isNeeded(invocation)) {
-                throw new IOException(
-                        "a browser cannot reach the console of a lab's machine; try: aplomb top --lab");
-            }
             requireLinux();
             return LAB;
         }

@@ -40,6 +40,8 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
             Ssh ssh = Ssh.to(name, platform.address(name), environment);
             try {
                 machines.add(RemoteMachine.examine(ssh, requirements));
+            } catch (Ssh.RestrictedException refused) {
+                throw refused;
             } catch (IOException failed) {
                 problems.add(String.valueOf(failed.getMessage()));
             }
@@ -64,6 +66,9 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
                     return ssh;
                 }
                 problems.add("Aplomb is not running on " + name);
+            } catch (Ssh.RestrictedException _) {
+                // Only a machine whose daemon is running answers so.
+                return ssh.asRestricted();
             } catch (IOException failed) {
                 problems.add(String.valueOf(failed.getMessage()));
             }

@@ -35,13 +35,21 @@ import org.slf4j.LoggerFactory;
  * @param machine its name in the platform file
  * @param destination its name or its address, for {@code ssh}
  * @param sharing the options by which its commands share one connection
+ * @param restricted whether the user has a colleague's key, which only runs commands of Aplomb
  */
 public record Ssh(
-        String machine, String destination, Map<String, String> environment, List<String> sharing) {
+        String machine,
+        String destination,
+        Map<String, String> environment,
+        List<String> sharing,
+        boolean restricted) {
     private static final Logger LOG = LoggerFactory.getLogger(Ssh.class);
 
     /** The exit code of {@code ssh} if its connection fails. */
     public static final int LOST = 255;
+
+    /** The exit code with which a machine refuses a command to a colleague's key; EX_NOPERM. */
+    public static final int RESTRICTED = 77;
 
     /** A machine that does not answer ends a command after 15 s, or after a minute of silence. */
     private static final List<String> OPTIONS =
@@ -69,9 +77,20 @@ public record Ssh(
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** The failure of a command that needs a shell, for a user who has a colleague's key. */
+    static final class RestrictedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        RestrictedException(String what) {
+            super(
+                    what
+                            + ": your key is that of a viewer or an operator, and this command needs an administrator");
+        }
+    }
+
     /** Creates the access to a machine, with a connection for each command. */
     public Ssh(String machine, String destination, Map<String, String> environment) {
-        this(machine, destination, environment, List.of());
+        this(machine, destination, environment, List.of(), false);
     }
 
     /**
@@ -93,7 +112,13 @@ public record Ssh(
                         machine,
                         ssh.destination,
                         environment,
-                        SharedConnections.options(ssh.destination));
+                        SharedConnections.options(ssh.destination),
+                        false);
+    }
+
+    /** Returns this access for a user who has a colleague's key. */
+    Ssh asRestricted() {
+        return new Ssh(machine, destination, environment, sharing, true);
     }
 
     private List<String> settings() throws IOException, InterruptedException {
@@ -132,12 +157,9 @@ public record Ssh(
      * is lost, but gets SIGTERM if this process is ended by a signal.
      */
     public int attach(List<String> command) throws IOException, InterruptedException {
-        return attach(command, List.of());
-    }
-
-    /** Does the same as {@link #attach(List)}, with further options for {@code ssh}. */
-    public int attach(List<String> command, List<String> options)
-            throws IOException, InterruptedException {
+        if (restricted) {
+            return remote(command, false).inheritIO().start().waitFor();
+        }
         boolean terminal = Terminal.exists();
         String mark = "SSH_APLOMB_COMMAND=" + UUID.randomUUID();
         List<String> marked = Stream.concat(Stream.of("env", mark), command.stream()).toList();
@@ -146,7 +168,6 @@ public record Ssh(
         Ssh connection = terminal ? this : new Ssh(machine, destination, environment);
         ProcessBuilder builder =
                 connection.remote(terminal ? marked : delimited(marked), terminal).inheritIO();
-        builder.command().addAll(1, options);
         // After Ctrl-C or timeout(1), ssh must remain until the command has ended.
         builder.command()
                 .addAll(0, List.of("/bin/sh", "-c", "trap '' INT TERM; exec \"$@\"", "sh"));
@@ -176,6 +197,9 @@ public record Ssh(
      */
     public void download(List<String> command, OutputStream out)
             throws IOException, InterruptedException {
+        if (restricted) {
+            throw new RestrictedException("ssh to " + machine);
+        }
         ProcessBuilder builder =
                 remote(delimited(script("exec \"$@\"", command)), false)
                         .redirectInput(new File("/dev/null"));
@@ -191,6 +215,11 @@ public record Ssh(
         } finally {
             process.destroy();
         }
+    }
+
+    /** Returns a command without a terminal, whose standard streams the caller will use. */
+    public ProcessBuilder piped(List<String> command) throws IOException {
+        return remote(command, false);
     }
 
     /** Copies the output of a {@link #delimited} command, and returns its exit code. */
@@ -238,7 +267,8 @@ public record Ssh(
         List<String> arguments = new ArrayList<>(OPTIONS);
         arguments.addAll(sharing);
         arguments.addAll(terminal ? List.of("-t", "-o", "LogLevel=ERROR") : List.of("-T"));
-        arguments.addAll(List.of("--", destination, ShellQuoting.line(asRoot)));
+        arguments.addAll(
+                List.of("--", destination, ShellQuoting.line(restricted ? command : asRoot)));
         return ssh(arguments);
     }
 
@@ -269,7 +299,9 @@ public record Ssh(
                 unsent = failed;
             }
             // If the command has ended early, its errors say more than the broken pipe does.
-            if (process.waitFor() != 0) {
+            if (process.waitFor() == RESTRICTED) {
+                throw new RestrictedException(what);
+            } else if (process.waitFor() != 0) {
                 throw SystemPrograms.failure(what, process.exitValue(), errors.get());
             } else if (unsent != null) {
                 throw unsent;

@@ -179,17 +179,38 @@ class SshTargetTest {
     }
 
     @Test
-    void console_listensOnTheForwardedPort() throws IOException {
+    void console_printsTheLinkOfTheMachine_withALocalPort() throws IOException {
         Files.writeString(directory.resolve("n1"), "name n1\n" + RUNNING + MEMBER);
-        program("ssh", "echo \"$*\" >\"$0.line\"\n" + SSH);
+        program(
+                "ssh",
+                SSH.replace(
+                        "case $3 in",
+                        "case $3 in *' console --stdio') printf 'Welcome\\0\\0\\6viewer\\0\\2#x' ;;"));
 
-        assertThat(run("console", "--file=" + file)).as(printed()).isZero();
-        assertThat(directory.resolve("ssh.line"))
-                .content()
-                .containsPattern("-L (127.0.0.1:[1-9]\\d+):\\1 .* aplomb console '?--listen=\\1");
+        assertThat(run("console", "--file=" + file)).as(printed()).isOne();
+        assertThat(printed())
+                .containsPattern("as viewer, .* http://127.0.0.1:[1-9]\\d+/#x")
+                .contains("The console of n1 has ended");
         assertThat(run("console", "token", "list", "--file=" + file)).isZero();
-        assertThat(directory.resolve("ssh.line")).content().doesNotContain("-L ");
+        assertThat(directory.resolve("calls")).hasContent("n1 aplomb console token list");
         assertThat(run("console", "--listen", "0.0.0.0:8404", "--file=" + file)).isOne();
+        assertThat(printed()).contains("needs 127.0.0.1:PORT");
+    }
+
+    @Test
+    void keyOfAColleague_sendsTheBareCommand_andCannotPlan() throws IOException {
+        program(
+                "ssh",
+                """
+                [ "$1" != -G ] || exit 0
+                while [ "$1" != -- ]; do shift; done
+                case $3 in 'aplomb '*) echo "$3" >"$0.line" ;; *) exit 77 ;; esac
+                """);
+
+        assertThat(run("app", "logs", "--text", "a b", "--file=" + file)).as(printed()).isZero();
+        assertThat(directory.resolve("ssh.line")).hasContent("aplomb app logs --text 'a b'");
+        assertThat(run("plan", file.toString())).isOne();
+        assertThat(printed()).contains("needs an administrator");
     }
 
     @Test

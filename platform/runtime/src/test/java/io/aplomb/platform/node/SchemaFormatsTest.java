@@ -64,6 +64,7 @@ class SchemaFormatsTest {
     /** The values that are text, a number or JSON, and the type that only reads the journal. */
     private static final Set<String> WITHOUT_SCHEMA =
             Set.of(
+                    "AccessService.TYPE",
                     "AlertRequests.LAST_NOTICE",
                     "DrillNumbers.TYPE",
                     "FingerprintService.TYPE",
