@@ -298,9 +298,9 @@ public final class AplombPlatform implements Platform {
         for (MachineStatus each : snapshot.machines()) {
             calls.add(() -> call(each.name(), ConsoleRpcServices.LEDGER, Operation.EMPTY));
         }
-        ApplicationQueries.node(snapshot)
-                .ifPresent(node ->
-                        calls.add(() -> call(node, ApplicationQueries.LEDGER, Operation.EMPTY)));
+        for (String node : ApplicationQueries.node(snapshot).stream().toList()) {
+            calls.add(() -> nodeClient.call(node, ApplicationQueries.LEDGER, Operation.EMPTY));
+        }
         return ParallelCalls.invokeAll(calls, LEDGER_TIMEOUT).stream()
                 .flatMap(Optional::stream)
                 .toList();
