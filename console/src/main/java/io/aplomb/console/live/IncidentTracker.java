@@ -3,48 +3,38 @@ package io.aplomb.console.live;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Detects the incidents that have ended since the previous poll. An incident is identified by its
- * start time, which may shift slightly as clock alignment improves. Not thread-safe.
+ * Detects the incidents that have ended since the previous poll, and those of which more is known,
+ * such as their effect on clients. Not thread-safe.
  */
 final class IncidentTracker {
-
-    private static final long START_TOLERANCE_MS = 1_000;
-
-    private boolean polled;
-    private long lastReportedMs;
+    /** The incidents of the previous poll; null before the first. */
+    private @Nullable Set<JsonElement> known;
 
     /**
-     * Returns the newly ended incidents, oldest first. The first poll returns none, because a new
-     * viewer fetches the timeline itself.
+     * Returns the ended incidents that are new or have changed, oldest first. The first poll
+     * returns none, because a new viewer fetches the timeline itself.
      *
      * @param incidents the platform's JSON array, newest first
      */
-    List<JsonObject> newlyEnded(String incidents) {
-        List<JsonObject> ended = new ArrayList<>();
-        long newestMs = lastReportedMs;
-        for (JsonElement element : JsonParser.parseString(incidents).getAsJsonArray()) {
-            JsonObject incident = element.getAsJsonObject();
-            if (incident.get("goesOn").getAsBoolean()) {
-                continue;
-            }
-            long startMs = Instant.parse(incident.get("begin").getAsString()).toEpochMilli();
-            if (polled && startMs > lastReportedMs + START_TOLERANCE_MS) {
-                ended.addFirst(incident);
-            }
-            newestMs = Math.max(newestMs, startMs);
-        }
-        lastReportedMs = newestMs;
-        polled = true;
-        return ended;
+    List<JsonObject> changed(String incidents) {
+        List<JsonElement> all = JsonParser.parseString(incidents).getAsJsonArray().asList();
+        Set<JsonElement> before = known;
+        known = new HashSet<>(all);
+        return all.reversed().stream()
+                .filter(each -> before != null && !before.contains(each))
+                .map(JsonElement::getAsJsonObject)
+                .filter(each -> !each.get("goesOn").getAsBoolean())
+                .toList();
     }
 
     /** Makes the next poll count as the first; called when the last viewer has left. */
     void pause() {
-        polled = false;
+        known = null;
     }
 }

@@ -168,7 +168,7 @@ public final class StatusSampler implements Closeable {
 
     private void publishIncidents(IncidentTracker tracker) {
         try {
-            for (JsonObject incident : tracker.newlyEnded(platform.incidents(INCIDENTS_SINCE))) {
+            for (JsonObject incident : tracker.changed(platform.incidents(INCIDENTS_SINCE))) {
                 viewers.broadcast(new ServerSentEvent("incident", gson, () -> incident));
             }
         } catch (IOException unavailable) {

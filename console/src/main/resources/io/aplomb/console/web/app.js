@@ -55,8 +55,15 @@ function frame() {
       <nav aria-label=${t('pages')}>${Object.entries(PAGES).filter(([, {role}]) => may(role)).map(([name]) => html`
         <a href="#/${name}" aria-current=${state.page === name ? 'page' : nothing}>${t('page.' + name)}</a>`)}</nav>
       ${connectionStatus()}${tools()}</header>
-    ${state.link === 'lost' ? html`<div class="notice down lost" role="alert">${mark('down')}<p><strong>${t('lost')}</strong> ${t('lost.since')} ${when(state.lostSinceMs, true)}. ${t('lost.again')}</p></div>` : nothing}
+    ${state.link === 'lost' ? html`<div class="notice down lost" role="alert">${mark('down')}<p><strong>${t('lost')}</strong> ${t('lost.since')} ${when(state.lostSinceMs, true)}. ${t('lost.again')} ${otherConsoles()}</p></div>` : nothing}
     <main id="main" tabindex="-1" class="${state.page} ${state.link === 'lost' ? 'stale' : ''}">${state.snapshot === null || !page ? whenLoaded(null) : page()}</main>`;
+}
+
+/** Names the machines whose consoles can replace this one. */
+function otherConsoles() {
+  const {self, machines = []} = state.snapshot ?? {};
+  const others = machines.filter(machine => machine.reachable && machine.name !== self).map(machine => machine.name);
+  return others.length === 0 ? nothing : html`${t('lost.others', self, others.join(', '))} <code>aplomb console --on ${others[0]}</code>`;
 }
 
 function connectionStatus() {

@@ -30,6 +30,22 @@ export function historyPage() {
     ${whenLoaded(view.response, report)}`;
 }
 
+const hour = {report: null};
+
+/** Renders the applications' requests of the last hour, or returns null if the cluster stores none. */
+export function storedHour() {
+  if (isDue(hour, REFRESH_MS)) loadHour().catch(() => null); // the history page reports any error
+  const sections = hour.report?.sections.filter(section => section.traffic) ?? [];
+  return sections.length === 0 ? null : sections.map(section => html`<section class="plots"><h2>${t('plots.hour.of', section.name)}</h2>
+    <div class="four">${section.plots.filter(([{metric}]) => /^(REQUESTS|ERRORS|DURATION)/.test(metric)).map(lines => figureOf(lines, hour.report.atMs, {}))}</div></section>`);
+}
+
+async function loadHour() {
+  if ((await callApi('GET', '/applications')).applications.length === 0) return;
+  hour.report = prepare(await callApi('GET', '/history?since=1h'));
+  redraw();
+}
+
 function show(period) {
   Object.assign(view, period);
   refresh();

@@ -6,6 +6,7 @@ import {change, state} from './store.js';
 
 const SILENCE_MS = 15_000; // updates arrive every second; poll after this long without one
 const RETRY_MS = [500, 1_000, 2_000, 5_000]; // the last delay repeats indefinitely
+const SAME_INCIDENT_MS = 1_000; // its beginning shifts as the clocks of the machines are aligned
 
 let source = null;
 let attempts = 0;
@@ -25,8 +26,8 @@ export function listen() {
   });
   source.addEventListener('incident', event => {
     const incident = JSON.parse(event.data);
-    const others = (state.incidents ?? []).filter(other => other.begin !== incident.begin);
-    if (state.incidents) change({incidents: [incident, ...others]});
+    const others = (state.incidents ?? []).filter(other => Math.abs(Date.parse(other.begin) - Date.parse(incident.begin)) > SAME_INCIDENT_MS);
+    if (state.incidents) change({incidents: [incident, ...others].sort((a, b) => Date.parse(b.begin) - Date.parse(a.begin))});
   });
   source.onerror = reconnect;
   resetSilenceTimer();

@@ -2,7 +2,8 @@
 
 import {html, nothing} from './lib/lit-html.js';
 import {callApi} from './api.js';
-import {bytes, count, duration, number} from './format.js';
+import {bytes, count, duration, formatTime, number} from './format.js';
+import {storedHour} from './history.js';
 import {choice, mark, whenLoaded, save} from './parts.js';
 import {plot} from './plot.js';
 import {open} from './sheets.js';
@@ -42,8 +43,12 @@ export function statisticsPage() {
   const all = rowsOf(state.snapshot);
   const machines = [...new Set(all.map(row => row.machine))];
   const rows = sorted(all.filter(row => shown(row)));
+  // The console samples the load balancers itself, so it has a whole hour only once it has run that long.
+  const firstMs = view.series?.atMs?.[0] ?? state.snapshot.atMs;
+  const partial = state.snapshot.atMs - firstMs < (SECONDS - 60) * 1000;
   return html`<h1 class="unseen">${t('page.statistics')}</h1>
-    <section class="plots"><div class="bar"><h2>${t('plots.hour')}</h2>
+    ${partial && view.series ? storedHour() : nothing}
+    <section class="plots"><div class="bar"><h2>${partial ? t('plots.since', formatTime(firstMs)) : t('plots.hour')}</h2>
       ${choice('kind', t('plots.of'), [['frontend', t('frontends')], ['backend', t('backends')]], view.kind, kind => set({kind}))}</div>
       ${whenLoaded(view.series, series => html`<div class="four">${PLOTS.map(([key, format]) =>
         plot(t('plot.' + key), series.atMs, linesOf(series, key), format))}</div>`)}</section>

@@ -271,6 +271,14 @@ class BrowserTest {
     }
 
     @Test
+    void newConsole_showsTheStoredHour() {
+        logIn(Role.VIEWER);
+        browser.press("Statistics");
+        browser.await("The last hour of shop");
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    @Test
     void viewer_seesEverythingButNoActions() {
         logIn(Role.VIEWER);
         assertThat(browser.texts("nav a")).contains("Statistics").doesNotContain("Logs", "Access");
@@ -356,6 +364,7 @@ class BrowserTest {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), console.port());
         console.close();
         browser.await("The connection to the console is lost.");
+        assertThat(browser.text(".lost[role=alert]")).contains("aplomb console --on ");
         assertThat(browser.text("h1")).isEqualTo("The current status is unknown");
         var settings =
                 new ConsoleSettings(

@@ -6,6 +6,7 @@ import io.aplomb.api.event.EventKind.Significance;
 import io.aplomb.api.event.Measurement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An event joins the incident whose condition it ends, however long that lasted. Otherwise it
  * joins the latest incident if that is still open, that is, if its last event is recent or
  * something is still in progress. A deliberate action starts a new incident, as does a new failure
- * after clients had recovered. A group with neither a failure nor a service move is not an
+ * after clients had recovered. A group with no failure, service move or replaced instance is not an
  * incident. Neither are the {@link StartupReports} of a returning machine.
  *
  * <p>Each load balancer and the cluster detect the failure of a server at their own intervals. The
@@ -102,6 +103,9 @@ final class IncidentDetector {
         if (target == null) {
             target = sameFailure(next);
         }
+        if (target == null) {
+            target = sameRelease(next);
+        }
         if (target == null && !groups.isEmpty()) {
             Group latest = groups.getLast();
             boolean belongs =
@@ -146,6 +150,30 @@ final class IncidentDetector {
                     default -> false;
                 };
         return same ? failure.group() : null;
+    }
+
+    /** Returns the group of a release that goes on with its next instance. */
+    private @Nullable Group sameRelease(AlignedEvent next) {
+        if (next.event().kind() != EventKind.SERVER_SET_ASIDE) {
+            return null;
+        }
+        String backend = InstanceNames.backend(next.event().subject());
+        for (Group group : groups.reversed()) {
+            if (next.ns() - group.latestNs > IN_PROGRESS_TIMEOUT_NS) {
+                break;
+            } else if (PlannedChanges.replacedBackends(group.events).contains(backend)
+                    && PlannedChanges.isPlanned(group.events)) {
+                // What follows joins the last group, so those in between become part of this one.
+                List<Group> later = groups.subList(groups.indexOf(group) + 1, groups.size());
+                later.forEach(each -> each.events.forEach(group::add));
+                group.events.sort(Comparator.comparingLong(AlignedEvent::ns));
+                later.clear();
+                return group;
+            } else if (!group.incident().events().isEmpty()) {
+                break;
+            }
+        }
+        return null;
     }
 
     private @Nullable Group endedBy(Event event) {
@@ -277,10 +305,14 @@ final class IncidentDetector {
          */
         Incident incident() {
             boolean significant =
-                    events.stream()
-                            .anyMatch(each ->
-                                    each.event().kind().significance().compareTo(Significance.MOVE)
-                                            >= 0);
+                    !PlannedChanges.replacedBackends(events).isEmpty()
+                            || events.stream()
+                                    .anyMatch(each ->
+                                            each.event()
+                                                            .kind()
+                                                            .significance()
+                                                            .compareTo(Significance.MOVE)
+                                                    >= 0);
             int first = 0;
             while (first < events.size()
                     && events.get(first).event().kind().significance() == Significance.ORDINARY) {

@@ -19,6 +19,11 @@ final class InstanceNames {
         return server.replace('/', '-');
     }
 
+    /** Returns the backend of a server. */
+    static String backend(String server) {
+        return server.split("/", 2)[0];
+    }
+
     /** Returns the machine of a server; empty if its name has another form. */
     static Optional<String> machine(String server) {
         Matcher name = SERVER.matcher(server);

@@ -56,7 +56,7 @@ final class TimelineBuilder {
     Timeline timeline() {
         return new Timeline(
                 Math.floorDiv(startNs, NS_PER_MS),
-                isOrderly(),
+                PlannedChanges.isPlanned(events),
                 incident.ongoing(),
                 steps(),
                 outages(),
@@ -66,17 +66,19 @@ final class TimelineBuilder {
                 events.stream().map(each -> new Entry(each.ns() - startNs, each.event())).toList());
     }
 
-    /**
-     * Returns whether the change was intentional and nothing failed. A resignation alone implies
-     * neither.
-     */
-    private boolean isOrderly() {
-        return first(each -> each.kind().isIntentional()).isPresent()
-                && first(each ->
-                                isTrouble(each)
-                                        && !each.kind().isAnnounced()
-                                        && each.kind() != EventKind.ANSWERS_STOPPED)
-                        .isEmpty();
+    /** Returns when a lost node has come back, after which nothing is part of its takeover. */
+    private long returnNs() {
+        Set<String> lost = new HashSet<>();
+        for (AlignedEvent each : events) {
+            Event event = each.event();
+            if (event.kind() == EventKind.NODE_LOST) {
+                lost.add(event.subject());
+            } else if ((event.kind() == EventKind.NODE_UP && lost.contains(event.subject()))
+                    || (event.kind() == EventKind.PROCESS_STARTED && lost.contains(event.node()))) {
+                return each.ns();
+            }
+        }
+        return Long.MAX_VALUE;
     }
 
     /**
@@ -137,11 +139,21 @@ final class TimelineBuilder {
                         .mapToLong(AlignedEvent::ns)
                         .max()
                         .orElse(Long.MAX_VALUE);
+        long returnNs = returnNs();
         for (AlignedEvent each : events) {
             Phase phase = each.event().kind().phase();
             if (phase != null && phase != Phase.CAUSE) {
                 boolean later = !isReachedAtOnce(phase) && each.ns() <= recoveredNs;
-                reached.merge(phase, each, (before, next) -> later ? next : before);
+                reached.merge(
+                        phase,
+                        each,
+                        (before, next) ->
+                                later
+                                                && (phase == Phase.ANSWER
+                                                        || next.ns() < returnNs
+                                                        || before.ns() >= returnNs)
+                                        ? next
+                                        : before);
             }
         }
         return inOrder(reached);
@@ -185,7 +197,11 @@ final class TimelineBuilder {
                                                                 .measurement(Measurement.OUTAGE_MS))
                                                 .map(OptionalLong::of)
                                                 .orElse(OptionalLong.empty())));
-                case NO_SERVER -> outages.add(inferredOutage(each, EventKind.SERVERS_BACK));
+                case NO_SERVER -> {
+                    if (!isReportedAlready(each)) {
+                        outages.add(inferredOutage(each, EventKind.SERVERS_BACK));
+                    }
+                }
                 case SERVICE_DOWN -> outages.add(inferredOutage(each, EventKind.SERVICE_BACK));
                 case MASTER_LOST, MASTER_RESIGNED ->
                         outages.add(inferredOutage(each, EventKind.ADDRESS_HELD));
@@ -198,6 +214,14 @@ final class TimelineBuilder {
                 }
             }
         }
+        // The load balancers have no server for a database during its switchover.
+        outages.removeIf(each ->
+                each.kind() == EventKind.NO_SERVER
+                        && each.ms().isPresent()
+                        && first(start ->
+                                        start.kind() == EventKind.SWITCHOVER_STARTED
+                                                && start.subject().equals(each.subject()))
+                                .isPresent());
         if (outages.stream().anyMatch(Outage::measured)) {
             // Ignore an isolated load balancer: another one serves the clients.
             outages.removeIf(each -> each.kind() == EventKind.NO_SERVER && each.ms().isEmpty());
@@ -208,12 +232,23 @@ final class TimelineBuilder {
         return outages;
     }
 
+    /** Returns whether another load balancer has reported the same period without servers. */
+    private boolean isReportedAlready(AlignedEvent report) {
+        return events.subList(0, events.indexOf(report)).stream()
+                .filter(each -> each.event().kind() == EventKind.NO_SERVER)
+                .filter(each -> each.event().subject().equals(report.event().subject()))
+                .flatMap(each -> next(each, EventKind.SERVERS_BACK).stream())
+                .anyMatch(back -> back.ns() > report.ns());
+    }
+
     /**
      * Returns the outage of a lost node's resources, which ends with the last start or promotion on
      * another node; empty if there was none.
      */
     private Optional<Outage> takeoverOutage(Event lost) {
+        long returnNs = returnNs();
         return events.stream()
+                .filter(each -> each.ns() < returnNs)
                 .filter(each -> isTakeover(each.event(), lost.subject()))
                 .reduce((_, last) -> last)
                 .map(last -> OptionalLong.of((last.ns() - startNs) / NS_PER_MS))

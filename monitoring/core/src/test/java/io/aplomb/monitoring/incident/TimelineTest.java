@@ -68,6 +68,87 @@ class TimelineTest {
                 .toList();
     }
 
+    private void stop(long ms, String node, String resource) {
+        EventTime time = new EventTime(START_MS + ms, ms * NS_PER_MS, "kernel");
+        events.add(
+                new Event(
+                        time,
+                        node,
+                        "cluster",
+                        EventKind.OPERATION_BEGUN,
+                        resource,
+                        "stop",
+                        Map.of()));
+        operation(ms + 1, node, resource, "stop");
+    }
+
+    @Test
+    void standby_isPlanned_unlessAnotherServerFails() {
+        at(1_000, "n1", "cluster", EventKind.CONFIGURATION, "");
+        stop(1_100, "n2", "web-n2-8080");
+        at(2_000, "n1", "proxy", EventKind.SERVER_DOWN, "web/n2-8080");
+        assertThat(only().orderly()).isTrue();
+
+        at(2_500, "n1", "proxy", EventKind.SERVER_DOWN, "web/n1-8080");
+        assertThat(only().orderly()).isFalse();
+    }
+
+    @Test
+    void switchover_isPlanned_andHasOneOutage() {
+        at(1_000, "n1", "cluster", EventKind.SWITCHOVER_STARTED, "database");
+        for (String node : List.of("n1", "n2")) {
+            at(1_100, node, "proxy", EventKind.SERVER_DOWN, "database/primary");
+            at(1_101, node, "proxy", EventKind.NO_SERVER, "database");
+            at(1_900, node, "proxy", EventKind.SERVERS_BACK, "database");
+        }
+        at(1_800, "n2", "cluster", EventKind.PRIMARY_SERVING, "database");
+
+        assertThat(only().orderly()).isTrue();
+        assertThat(only().outages())
+                .containsExactly(
+                        new Outage(EventKind.SWITCHOVER_STARTED, "database", OptionalLong.of(800)));
+    }
+
+    @Test
+    void release_withPausesBetweenItsInstances_isOnePlannedChange() {
+        for (int number = 1; number <= 2; number++) {
+            long ms = number * 20_000L;
+            at(ms, "n1", "cluster", EventKind.CONFIGURATION, "");
+            at(ms + 50, "n1", "proxy", EventKind.SERVER_SET_ASIDE, "web/n" + number + "-8080");
+            stop(ms + 100, "n" + number, "web-n" + number + "-8080");
+            operation(ms + 900, "n" + number, "web-n" + number + "-8080", "start");
+        }
+
+        assertThat(only().orderly()).isTrue();
+        assertThat(only().entries()).hasSameSizeAs(events);
+    }
+
+    @Test
+    void lackOfServers_thatTwoBalancersReport_isOneOutage() {
+        for (int number = 1; number <= 2; number++) {
+            at(1_000 + number, "n" + number, "proxy", EventKind.NO_SERVER, "web");
+            at(2_000 + number, "n" + number, "proxy", EventKind.SERVERS_BACK, "web");
+        }
+
+        assertThat(only().outages()).hasSize(1);
+    }
+
+    @Test
+    void returnOfALostNode_leavesItsTakeoverUnchanged() {
+        at(1_000, "n2", "cluster", EventKind.NODE_LOST, "n1");
+        at(1_100, "n2", "proxy", EventKind.SERVER_FAILING, "web/n1-8080");
+        operation(4_000, "n2", "address", "start");
+        Timeline before = only();
+
+        at(50_000, "n2", "cluster", EventKind.NODE_UP, "n1");
+        operation(51_000, "n1", "web-n1-8080", "start");
+        operation(52_000, "n2", "clock", "start");
+
+        assertThat(only().entries()).hasSameSizeAs(events);
+        assertThat(phases(only())).isEqualTo(phases(before));
+        assertThat(only().outages()).isEqualTo(before.outages());
+    }
+
     @Test
     void masterDies_outageIsDetectionPlusTakeover() {
         at(1_000, "client", "probe", EventKind.ANSWERS_STOPPED, URL);
