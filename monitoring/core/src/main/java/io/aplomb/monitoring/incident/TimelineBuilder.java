@@ -207,7 +207,7 @@ final class TimelineBuilder {
                         outages.add(inferredOutage(each, EventKind.ADDRESS_HELD));
                 case RESOURCE_FAILED -> outages.add(resourceOutage(each));
                 case PRIMARY_LOST -> outages.add(writeOutage(each, startNs));
-                case SWITCHOVER_STARTED -> outages.add(writeOutage(each, each.ns()));
+                case SWITCHOVER_STARTED -> outages.add(writeOutage(each, unroutedNs(each)));
                 case NODE_LOST -> takeoverOutage(event).ifPresent(outages::add);
                 default -> {
                     // Not evidence of an outage.
@@ -230,6 +230,21 @@ final class TimelineBuilder {
                 Comparator.comparing((Outage each) -> !each.measured())
                         .thenComparingLong(each -> -each.ms().orElse(Long.MAX_VALUE)));
         return outages;
+    }
+
+    /** A standby takes the route to a primary away before the switchover is recorded. */
+    private long unroutedNs(AlignedEvent switchover) {
+        long sinceNs = switchover.ns();
+        for (AlignedEvent each : events.subList(0, events.indexOf(switchover)).reversed()) {
+            if (each.event().subject().equals(switchover.event().subject())) {
+                if (each.event().kind() == EventKind.PRIMARY_SERVING) {
+                    break;
+                } else if (each.event().kind() == EventKind.NO_SERVER) {
+                    sinceNs = each.ns();
+                }
+            }
+        }
+        return sinceNs;
     }
 
     /** Returns whether another load balancer has reported the same period without servers. */

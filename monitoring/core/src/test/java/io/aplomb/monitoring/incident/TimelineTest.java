@@ -110,6 +110,18 @@ class TimelineTest {
     }
 
     @Test
+    void standbyOfAPrimary_countsFromTheLossOfItsRoute() {
+        at(1_000, "n1", "cluster", EventKind.CONFIGURATION, "");
+        at(1_030, "n1", "proxy", EventKind.NO_SERVER, "database");
+        at(1_440, "n2", "cluster", EventKind.SWITCHOVER_STARTED, "database");
+        at(2_370, "n1", "cluster", EventKind.PRIMARY_SERVING, "database");
+        at(2_380, "n1", "proxy", EventKind.SERVERS_BACK, "database");
+
+        assertThat(only().orderly()).isTrue();
+        assertThat(only().outages()).map(Outage::ms).containsExactly(OptionalLong.of(1_340));
+    }
+
+    @Test
     void release_withPausesBetweenItsInstances_isOnePlannedChange() {
         for (int number = 1; number <= 2; number++) {
             long ms = number * 20_000L;

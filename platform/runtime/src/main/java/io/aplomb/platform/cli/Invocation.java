@@ -46,7 +46,7 @@ public record Invocation(
                     "app", "status", "top", "logs", "doctor", "report", "db", "volume", "mirror",
                     "backup", "restore", "history", "site", "secret", "console", "ssh-key");
 
-    /** The commands of pcs that the status advises, which must work where the status does. */
+    /** The commands of pcs that the status advises or an operator has, which work through ssh. */
     private static final Map<String, Set<String>> ADVISED =
             Map.of(
                     "pcs",
@@ -56,7 +56,7 @@ public record Invocation(
                     "cluster",
                     Set.of("start"),
                     "node",
-                    Set.of("unstandby", "unmaintenance"),
+                    Set.of("standby", "unstandby", "unmaintenance"),
                     "resource",
                     Set.of("cleanup", "enable", "manage"));
 

@@ -57,6 +57,7 @@ class TargetTest {
         "laptop, rebuild --key key, SSH",
         "laptop, doctor --lang fr --json, SSH",
         "laptop, app run web -- ls --lab --help, SSH",
+        "laptop, node standby n2, SSH",
         "laptop, node unstandby n2, SSH",
         "laptop, alert test, SSH",
         "n1, resource cleanup web, HERE",
