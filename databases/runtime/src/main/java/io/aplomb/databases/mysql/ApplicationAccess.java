@@ -21,10 +21,11 @@ record ApplicationAccess(Instance instance) {
                         environment.settings().port(),
                         database.user(),
                         environment.secret(database.secret()))) {
-            session.execute("USE `%s`".formatted(database.name()));
+            // Without a current database, a statement does not count as the application's.
             List<Session.Row> variables =
                     session.rows(
                             "SHOW GLOBAL VARIABLES WHERE Variable_name IN ('read_only', 'tx_read_only', 'transaction_read_only')");
+            session.execute("USE `%s`".formatted(database.name()));
             if (variables.stream().anyMatch(row -> !row.get("Value").equals("OFF"))) {
                 return Optional.of("transactions are read-only");
             }

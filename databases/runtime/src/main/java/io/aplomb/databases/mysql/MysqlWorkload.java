@@ -23,7 +23,7 @@ record MysqlWorkload(Instance instance) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final String SWITCHED_OFF =
-            "The server keeps no statistics of statements, and does not report who locks a table. Give it the setting performance_schema=ON.";
+            "The server keeps no statistics of statements, and does not report who locks a table. Give it the setting performance_schema=ON: for a platform, add 'tune: true' to its database.";
 
     private static final String SESSIONS =
             "SELECT id AS i, user AS u, db AS db, command AS c, state AS s, time AS t, LEFT(info, 2000) AS q FROM information_schema.processlist ORDER BY time DESC, id";
@@ -80,7 +80,7 @@ record MysqlWorkload(Instance instance) {
                         """
                         SELECT schema_name AS db, count_star AS calls, sum_timer_wait / 1e9 AS ms, digest_text AS q
                         FROM performance_schema.events_statements_summary_by_digest
-                        WHERE schema_name NOT REGEXP '^aplomb(_|$)' AND count_star > 0 ORDER BY %s DESC LIMIT %d
+                        WHERE schema_name NOT REGEXP '^aplomb(_|$)' AND digest_text NOT LIKE 'USE %%' AND count_star > 0 ORDER BY %s DESC LIMIT %d
                         """
                                 .formatted(order, DatabaseWorkload.MAX_STATEMENTS))
                 .stream()

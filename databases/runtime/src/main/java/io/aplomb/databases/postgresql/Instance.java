@@ -242,6 +242,7 @@ final class Instance implements AutoCloseable {
     private void launch(List<String> limits, String user) throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(List.of(socketArguments()));
         options.addAll(limits);
+        options.addAll(PostgresqlWorkload.startOptions(installation));
         processes.start(
                 installation.account(), installation.postgres(options.toArray(String[]::new)));
         awaitConnection(user);

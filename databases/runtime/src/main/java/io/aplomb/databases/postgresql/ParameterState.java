@@ -31,6 +31,14 @@ record ParameterState(Environment environment, Instance instance) {
             "pending_restart AND source <> 'command line' AND (source = 'configuration file'"
                     + " OR name IN (SELECT name FROM pg_file_settings))";
 
+    /** The files name other libraries than {@link PostgresqlWorkload#startOptions} has given. */
+    private static final String OTHER_LIBRARIES =
+            """
+            name = 'shared_preload_libraries' AND source = 'command line'
+            AND (SELECT f.setting FROM pg_file_settings f WHERE lower(f.name) = 'shared_preload_libraries'
+              ORDER BY seqno DESC LIMIT 1) NOT IN ('', setting)
+            """;
+
     /**
      * The values that a client gets. The files have those that the daemon's session or the command
      * line overrides. Paths and names may differ by design, and commands may contain passwords.
@@ -155,7 +163,9 @@ record ParameterState(Environment environment, Instance instance) {
 
     boolean needsRestart() throws IOException {
         try (Session session = instance.connect(Session.MONITOR, Session.TIMEOUT)) {
-            return hasSetting(session, PENDING + " OR " + raised(changedLimits()));
+            return hasSetting(
+                    session,
+                    String.join(" OR ", PENDING, OTHER_LIBRARIES, raised(changedLimits())));
         }
     }
 

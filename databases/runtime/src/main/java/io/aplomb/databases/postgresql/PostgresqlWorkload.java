@@ -6,12 +6,14 @@ import io.aplomb.api.platform.DatabaseWorkload.LockWait;
 import io.aplomb.api.platform.DatabaseWorkload.StatementStatistics;
 import io.aplomb.databases.server.HandOverCheck;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The reader of pg_stat_statements and pg_stat_activity. It waits for no lock of a client.
@@ -22,7 +24,7 @@ record PostgresqlWorkload(String node, Instance instance) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static final String NOT_LOADED =
-            "The server keeps no statistics of statements. Add pg_stat_statements to its setting shared_preload_libraries.";
+            "The server keeps no statistics of statements. Install pg_stat_statements, and add it to shared_preload_libraries: for a platform, in the 'settings' of its database.";
 
     private static final String SCHEMA =
             "SELECT extnamespace::regnamespace FROM pg_extension WHERE extname = 'pg_stat_statements'";
@@ -41,6 +43,21 @@ record PostgresqlWorkload(String node, Instance instance) {
             ORDER BY w.query_start, w.pid, b.xact_start
             """
                     .formatted(DatabaseWorkload.MAX_WAITS, HandOverCheck.MAX_LISTED);
+
+    /**
+     * Returns the options with which the server counts its statements. There are none if the
+     * administrator preloads libraries, or if the package with this one is not installed.
+     */
+    static List<String> startOptions(Installation installation)
+            throws IOException, InterruptedException {
+        boolean installed =
+                Stream.of("lib", "lib/postgresql", "lib64/pgsql")
+                        .map(installation.programs()::resolveSibling)
+                        .anyMatch(each -> Files.exists(each.resolve("pg_stat_statements.so")));
+        return installed && installation.configured("shared_preload_libraries").isEmpty()
+                ? List.of("-c", "shared_preload_libraries=pg_stat_statements")
+                : List.of();
+    }
 
     DatabaseWorkload read() throws IOException {
         try (Session session = instance.connect(Session.MONITOR, LIMIT)) {
@@ -74,13 +91,16 @@ record PostgresqlWorkload(String node, Instance instance) {
 
     private static List<StatementStatistics> statements(Session session, String order)
             throws IOException {
-        // The temporary users of a change of password are the application's.
+        // The temporary users of a change of password are the application's. The check of
+        // its access logs in as the application, so its statements are left out by their text.
         return session
                 .query(
                         """
                         SELECT datname, sum(calls) AS runs, sum(total_exec_time) AS total_ms, left(min(query), 2000) AS sample FROM %s.pg_stat_statements
                         JOIN pg_database d ON d.oid = dbid JOIN pg_roles r ON r.oid = userid
-                        WHERE rolname !~ '^aplomb_(?!as_)' AND datname <> 'postgres' AND calls > 0 GROUP BY datname, queryid ORDER BY %s DESC LIMIT %d
+                        WHERE rolname !~ '^aplomb_(?!as_)' AND datname <> 'postgres' AND calls > 0
+                          AND query !~ '^(SHOW transaction_read_only|SET (transaction|idle_session)_timeout = \\S+|SET application_name = .*)$'
+                        GROUP BY datname, queryid ORDER BY %s DESC LIMIT %d
                         """
                                 .formatted(
                                         session.text(SCHEMA),

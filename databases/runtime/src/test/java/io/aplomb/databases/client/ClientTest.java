@@ -72,7 +72,7 @@ final class ClientTest {
                     .contains("CREATE TABLE", "été")
                     .doesNotContain("OWNER TO", "aplomb");
 
-            if (engine != Engine.MYSQL) {
+            if (engine != Engine.MYSQL && engine != Engine.POSTGRESQL) {
                 assertThat(set.primary().workload().note()).contains("keeps no statistics");
             }
 

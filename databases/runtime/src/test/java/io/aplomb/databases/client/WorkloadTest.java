@@ -7,6 +7,7 @@ import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.DatabaseWorkload.ClientSession;
 import io.aplomb.api.platform.DatabaseWorkload.LockWait;
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.OwnedDatabase;
 import io.aplomb.databases.server.DatabaseServer;
 import io.aplomb.databases.server.LoopbackSet;
 import io.aplomb.host.time.Poll;
@@ -42,10 +43,7 @@ final class WorkloadTest {
 
     static void check(Engine engine, Path directory) throws Exception {
         boolean postgresql = engine == Engine.POSTGRESQL;
-        Map<String, String> parameters =
-                postgresql
-                        ? Map.of("shared_preload_libraries", "pg_stat_statements")
-                        : Map.of("performance_schema", "ON");
+        Map<String, String> parameters = postgresql ? Map.of() : Map.of("performance_schema", "ON");
         try (LoopbackSet set = new LoopbackSet(engine, directory, parameters)) {
             DatabaseServer server = set.startPrimary();
             ClientTest.sql(
@@ -57,7 +55,16 @@ final class WorkloadTest {
                                     .collect(Collectors.joining())
                             + (postgresql ? "SELECT pg_sleep(1);" : "SELECT SLEEP(1);"));
 
+            DatabaseWorkload before = server.workload();
+            assertThat(
+                            server.checkAccess(
+                                    OwnedDatabase.of(set.primaryNode().settings()).orElseThrow()))
+                    .isEmpty();
+
             DatabaseWorkload workload = server.workload();
+            assertThat(workload.frequent())
+                    .as("without Aplomb's own check")
+                    .containsExactlyInAnyOrderElementsOf(before.frequent());
 
             assertThat(workload.waits()).isEmpty();
             assertThat(workload.frequent().getFirst().statement())

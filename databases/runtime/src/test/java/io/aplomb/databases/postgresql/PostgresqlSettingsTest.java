@@ -468,17 +468,18 @@ final class PostgresqlSettingsTest {
 
     @Test
     void parameterThatIsResetBeforeARestart_needsNone() throws Exception {
+        setAndReset("max_files_per_process", "2000");
+        // By default, the server has this one from its command line.
+        setAndReset("shared_preload_libraries", "auto_explain");
+    }
+
+    private void setAndReset(String name, String other) throws Exception {
         ReplicaSet before = set;
-        for (String value : List.of("2000", "")) {
+        for (String value : List.of(other, "")) {
             set =
                     before.with(
                             before.settings()
-                                    .withParameters(
-                                            Map.of(
-                                                    "max_connections",
-                                                    "12",
-                                                    "max_files_per_process",
-                                                    value)));
+                                    .withParameters(Map.of("max_connections", "12", name, value)));
             primary().server().reconfigure();
             Polling.await(
                     "the reload",
