@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  *                '------------'------------'--------------'--failure--^
  * </pre>
  *
+ * <p>A maintenance without a command is <i>manual</i>: only its first machine has a turn, which
+ * stays at RUNNING until the administrator ends it.
+ *
  * @param startMs identifies it, in milliseconds since the epoch
  * @param turn the index of the current machine
  * @param failure why it stops at this machine, or an empty text
@@ -33,6 +36,7 @@ public record Maintenance(
     /**
      * What the administrator has asked for.
      *
+     * @param command empty for a manual maintenance
      * @param machines at least two, in the order of their turns
      * @param balancers the machines whose load balancer must run
      * @param pages what the clients request; none at a standby site
@@ -77,6 +81,26 @@ public record Maintenance(
         return order.machines.get((turn + 1) % order.machines.size());
     }
 
+    /** Returns whether the administrator works on one machine, in place of a command. */
+    public boolean isManual() {
+        return order.command.isEmpty();
+    }
+
+    /** Returns whether the machine is out of service until the administrator ends its turn. */
+    public boolean isHeld() {
+        return isManual() && stage == Stage.RUNNING;
+    }
+
+    /** Returns the machines that have a turn. */
+    public List<String> maintained() {
+        return isManual() ? order.machines.subList(0, 1) : order.machines;
+    }
+
+    /** Returns the state in which the machine returns to service. */
+    public Maintenance returning() {
+        return new Maintenance(startMs, order, turn, Stage.RETURNING, failure, requests);
+    }
+
     /** Returns whether it has not ended. */
     public boolean isActive() {
         return stage != Stage.ENDED;
@@ -108,7 +132,7 @@ public record Maintenance(
     /** Returns the state after the observer's report, which ends the turn. */
     public Maintenance reported(Report.Requests noticed) {
         List<Report.Requests> all = Stream.concat(requests.stream(), Stream.of(noticed)).toList();
-        return failure.isEmpty() && turn + 1 < order.machines.size()
+        return failure.isEmpty() && turn + 1 < maintained().size()
                 ? new Maintenance(startMs, order, turn + 1, Stage.WAITING, "", all)
                 : new Maintenance(startMs, order, turn, Stage.ENDED, failure, all);
     }

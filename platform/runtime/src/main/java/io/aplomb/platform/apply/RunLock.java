@@ -99,10 +99,13 @@ public final class RunLock implements AutoCloseable {
         if (maintenance.isPresent()) {
             release(machines);
             throw CallFailedException.refused(
-                    "a maintenance is in progress since %s, now on %s; to follow it: aplomb maintain; to end it: aplomb maintain --cancel"
+                    "a maintenance is in progress since %s, now on %s; to follow it: aplomb maintain; to end it: aplomb maintain %s"
                             .formatted(
                                     JobReport.time(maintenance.get().startMs()),
-                                    maintenance.get().machine()));
+                                    maintenance.get().machine(),
+                                    maintenance.get().isHeld()
+                                            ? "--end " + maintenance.get().machine()
+                                            : "--cancel"));
         }
         if (!DURING_A_RESTORE.contains(own.command())
                 && send(machines, machine -> machine.read(RunValue.RESTORE)).isUnfinished()) {

@@ -4,6 +4,7 @@ import io.aplomb.api.platform.DatabaseStatus;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.base.ShellQuoting;
+import io.aplomb.base.Suggestions;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.RunLock;
@@ -15,6 +16,7 @@ import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.model.Database;
 import io.aplomb.platform.node.MaintenanceClient;
 import io.aplomb.platform.plan.Health;
+import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.SinglePoints;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -64,6 +66,98 @@ final class MaintainCommand {
         }
     }
 
+    /** Takes one machine out of service until {@link #end}, unless that is in progress. */
+    void begin(String machine) throws IOException, InterruptedException {
+        Optional<Maintenance> last = cluster.local().maintenance().state();
+        if (last.filter(it -> isBeforeReturn(it, machine)).isPresent()) {
+            return;
+        }
+        try (RunLock _ = cluster.lock("maintain")) {
+            PlatformSnapshot snapshot = cluster.snapshot();
+            Desired desired = applied(snapshot);
+            Maintenance.Order order = manualOrder(desired, snapshot, machine);
+            requireSpare(snapshot, true);
+            if (Health.database(snapshot)
+                    .filter(set -> set.primary().equals(machine))
+                    .isPresent()) {
+                requireMovablePrimary();
+                SwitchoverWarnings.print(cluster, out);
+            }
+            SinglePoints.of(desired.platform())
+                    .forEach(each -> out.println("Single point of failure: " + each));
+            replace(last, Maintenance.of(System.currentTimeMillis(), order));
+        }
+    }
+
+    /** Returns a machine to service, also after a maintenance that has failed, or a standby. */
+    void end(String machine) throws IOException, InterruptedException {
+        PlatformSnapshot snapshot = cluster.snapshot();
+        Maintenance.Order order = manualOrder(applied(snapshot), snapshot, machine);
+        Optional<Maintenance> last = cluster.local().maintenance().state();
+        if (last.filter(it -> isBeforeReturn(it, machine)).isPresent()) {
+            replace(last, last.orElseThrow().returning());
+        } else if (last.filter(it -> isManual(it, machine)).isEmpty()) {
+            try (RunLock _ = cluster.lock("maintain")) {
+                replace(last, Maintenance.of(System.currentTimeMillis(), order).returning());
+            }
+        }
+    }
+
+    private static boolean isManual(Maintenance state, String machine) {
+        return state.isActive() && state.isManual() && state.machine().equals(machine);
+    }
+
+    private static boolean isBeforeReturn(Maintenance state, String machine) {
+        return isManual(state, machine) && state.stage().compareTo(Maintenance.Stage.RUNNING) <= 0;
+    }
+
+    private Desired applied(PlatformSnapshot snapshot) throws IOException {
+        return cluster.local()
+                .read(RunValue.REVISIONS)
+                .last(snapshot.self())
+                .orElseThrow(() -> new IOException("no file has been applied; run: aplomb apply"));
+    }
+
+    private static Maintenance.Order manualOrder(
+            Desired desired, PlatformSnapshot snapshot, String machine) throws IOException {
+        List<String> names = snapshot.machines().stream().map(MachineStatus::name).toList();
+        if (!names.contains(machine)) {
+            throw new IOException(
+                    "there is no machine '%s'; %s"
+                            .formatted(machine, Suggestions.advice(machine, names)));
+        }
+        List<String> machines =
+                snapshot.machines().stream()
+                        .filter(MachineStatus::reachable)
+                        .map(MachineStatus::name)
+                        .sorted(Comparator.comparing(name -> !name.equals(machine)))
+                        .toList();
+        if (!machines.contains(machine)) {
+            throw new IOException(machine + " does not answer; start it, and repeat the command");
+        } else if (machines.size() == 1) {
+            throw new IOException("no other machine could serve meanwhile");
+        }
+        return new Maintenance.Order(
+                List.of(),
+                false,
+                machines,
+                balancers(desired, machines),
+                Health.isActive(snapshot) ? Page.of(desired, List.of()) : List.of());
+    }
+
+    private static List<String> balancers(Desired desired, List<String> machines) {
+        return machines.stream()
+                .filter(each -> !desired.file(each, Desired.HAPROXY).isEmpty())
+                .toList();
+    }
+
+    private void replace(Optional<Maintenance> last, Maintenance next) throws IOException {
+        if (!cluster.local().maintenance().replace(last, next)) {
+            throw new IOException(
+                    "the maintenance has changed meanwhile; to follow it: aplomb maintain");
+        }
+    }
+
     /** Fails before the first machine's turn, rather than in the primary's. */
     private void requireMovablePrimary() throws IOException, InterruptedException {
         try {
@@ -96,10 +190,7 @@ final class MaintainCommand {
         SinglePoints.of(desired.platform())
                 .forEach(each -> out.println("Single point of failure: " + each));
         SwitchoverWarnings.print(cluster, out);
-        if (!cluster.local().maintenance().replace(last, next)) {
-            throw new IOException(
-                    "another maintenance has just begun; to follow it: aplomb maintain");
-        }
+        replace(last, next);
         out.println(
                 "It goes on if this command ends. To follow it from any machine: aplomb maintain");
     }
@@ -110,24 +201,9 @@ final class MaintainCommand {
             throws IOException {
         PlatformSnapshot snapshot = cluster.snapshot();
         Optional<String> primary = Health.database(snapshot).map(DatabaseStatus::primary);
-        List<String> machines = new ArrayList<>();
-        for (MachineStatus each : snapshot.machines()) {
-            if (!each.reachable()) {
-                throw new IOException(
-                        "%1$s is unreachable; bring it back, or run: aplomb machine replace %1$s"
-                                .formatted(each.name()));
-            }
-
-            machines.add(each.name());
-        }
-        if (machines.size() == 1) {
-            throw new IOException(
-                    "no other machine could serve meanwhile; run the command yourself, or add two machines");
-        }
-        if (machines.size() < (reboot ? 3 : 2)) {
-            throw new IOException(
-                    "the cluster would have no quorum without one of its machines; add a witness");
-        }
+        requireSpare(snapshot, reboot);
+        List<String> machines =
+                new ArrayList<>(snapshot.machines().stream().map(MachineStatus::name).toList());
         machines.sort(
                 Comparator.comparing(snapshot.self()::equals)
                         .thenComparing(each -> primary.equals(Optional.of(each))));
@@ -139,10 +215,27 @@ final class MaintainCommand {
                 command,
                 reboot,
                 machines,
-                machines.stream()
-                        .filter(each -> !desired.file(each, Desired.HAPROXY).isEmpty())
-                        .toList(),
+                balancers(desired, machines),
                 Health.isActive(snapshot) ? pages : List.of());
+    }
+
+    /** Fails unless the platform can do without any one machine. */
+    private static void requireSpare(PlatformSnapshot snapshot, boolean reboot) throws IOException {
+        for (MachineStatus each : snapshot.machines()) {
+            if (!each.reachable()) {
+                throw new IOException(
+                        "%1$s is unreachable; bring it back, or run: aplomb machine replace %1$s"
+                                .formatted(each.name()));
+            }
+        }
+        if (snapshot.machines().size() == 1) {
+            throw new IOException(
+                    "no other machine could serve meanwhile; run the command yourself, or add two machines");
+        }
+        if (snapshot.machines().size() < (reboot ? 3 : 2)) {
+            throw new IOException(
+                    "the cluster would have no quorum without one of its machines; add a witness");
+        }
     }
 
     /** Ends the maintenance. A command that is running is left to finish. */
@@ -162,22 +255,30 @@ final class MaintainCommand {
     }
 
     /**
-     * Shows the latest maintenance until it has ended.
+     * Shows the latest maintenance until it has ended, or waits for the administrator.
      *
      * @throws IOException if it has failed
      */
     void follow() throws IOException, InterruptedException {
         Maintenance state = read();
-        for (show(state); state.isActive(); show(state)) {
+        for (show(state); state.isActive() && !state.isHeld(); show(state)) {
             cluster.pause();
             state = read();
         }
         if (!state.failure().isEmpty()) {
             throw new IOException(stop(state));
         }
+        if (state.isHeld()) {
+            out.printf(
+                    "%1$s is out of service, and can be turned off. To return it: aplomb maintain --end %1$s%n",
+                    state.machine());
+            return;
+        }
         out.printf(
-                "Maintained %d machines; %d of %d requests failed.%n",
-                state.order().machines().size(),
+                "%s; %d of %d requests failed.%n",
+                state.isManual()
+                        ? state.machine() + " is in service"
+                        : "Maintained %d machines".formatted(state.maintained().size()),
                 state.requests().stream().mapToLong(Report.Requests::failed).sum(),
                 state.requests().stream().mapToLong(Report.Requests::sent).sum());
     }
@@ -186,7 +287,7 @@ final class MaintainCommand {
         return """
         the maintenance has stopped at %1$s: %2$s
           %1$s may be out of service. To continue with it, repeat the command
-          to give up instead: aplomb node unstandby %1$s, and then aplomb apply\
+          to give up instead: aplomb maintain --end %1$s\
         """
                 .formatted(state.machine(), state.failure());
     }
@@ -211,7 +312,7 @@ final class MaintainCommand {
     }
 
     private void show(Maintenance state) {
-        List<String> machines = state.order().machines();
+        List<String> machines = state.maintained();
         for (; reported < state.requests().size(); reported++) {
             showOutput(state, machines.get(reported));
             outputOffset = 0;
@@ -230,7 +331,7 @@ final class MaintainCommand {
         String work =
                 switch (state.stage()) {
                     case DRAINING -> "move the primary and the address, and drain";
-                    case RUNNING -> "run the command";
+                    case RUNNING -> state.isManual() ? "" : "run the command";
                     case REBOOTING -> "reboot";
                     case RETURNING -> "return to service, and wait for full redundancy";
                     case WAITING, REPORTING, ENDED -> "";

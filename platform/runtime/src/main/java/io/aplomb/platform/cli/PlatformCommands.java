@@ -249,7 +249,18 @@ public record PlatformCommands(
             maintain.cancel();
             return OK;
         }
-        if (!program.isEmpty() || reboot) {
+        Optional<String> begin = command.value(PlatformSpec.BEGIN);
+        Optional<String> end = command.value(PlatformSpec.END);
+        if (Stream.of(begin.isPresent(), end.isPresent(), !program.isEmpty() || reboot)
+                        .filter(given -> given)
+                        .count()
+                > 1) {
+            throw new IOException("give only one of --begin, --end, and a program or --reboot");
+        } else if (begin.isPresent()) {
+            maintain.begin(begin.get());
+        } else if (end.isPresent()) {
+            maintain.end(end.get());
+        } else if (!program.isEmpty() || reboot) {
             Source source = source(command);
             Desired desired = compile(source, requireOwnSite(source));
             maintain.begin(

@@ -90,6 +90,8 @@ public final class PlatformSpec {
     static final String HTML = "--html";
     static final String REBOOT = "--reboot";
     static final String CANCEL = "--cancel";
+    static final String BEGIN = "--begin";
+    static final String END = "--end";
 
     private PlatformSpec() {}
 

@@ -58,8 +58,13 @@ public final class MaintenanceService implements DaemonService {
     private long seenMs;
 
     /** Returns whether a state has a maintenance in progress. */
-    static boolean isActive(ClusterState state) {
+    private static boolean isActive(ClusterState state) {
         return TYPE.read(state, NAME).filter(Maintenance::isActive).isPresent();
+    }
+
+    /** Returns whether a state has a maintenance that goes on by itself, and so ends in time. */
+    static boolean isAdvancing(ClusterState state) {
+        return TYPE.read(state, NAME).filter(it -> it.isActive() && !it.isHeld()).isPresent();
     }
 
     /** Returns the machine whose turn it is, if a maintenance is in progress. */
@@ -68,7 +73,7 @@ public final class MaintenanceService implements DaemonService {
     }
 
     private static void events(Maintenance before, Maintenance after, ValueEvents events) {
-        String machines = String.join(", ", after.order().machines());
+        String machines = String.join(", ", after.maintained());
         // The creation of a value has no events, so the first turn reports the start.
         boolean begun =
                 after.turn() == 0
@@ -159,11 +164,16 @@ public final class MaintenanceService implements DaemonService {
         ReplicatedValue<Maintenance> value = value(daemon);
         Optional<Maintenance> active = value.readLatest().filter(Maintenance::isActive);
         String self = value.node().self();
+        if (active.filter(Maintenance::isHeld).isPresent()) {
+            endClients();
+            return;
+        }
         if (active.filter(each -> each.observer().equals(self)).isPresent()) {
             observe(value, active.orElseThrow());
             return;
         }
         endClients();
+        noticed = NO_REQUESTS;
         if (active.filter(each -> each.machine().equals(self)).isPresent()) {
             if (turn == null) {
                 turn =
@@ -203,7 +213,7 @@ public final class MaintenanceService implements DaemonService {
 
     private void endClients() {
         if (clients != null) {
-            noticed = clients.finish();
+            noticed = noticed.plus(clients.finish());
             clients = null;
         }
         seenMs = 0;

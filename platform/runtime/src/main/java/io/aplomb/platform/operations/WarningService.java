@@ -112,7 +112,7 @@ public final class WarningService implements DaemonService {
 
     private void checkPlatform(ClusterNode node) throws IOException, InterruptedException {
         ClusterState state = node.state();
-        if (!node.self().equals(state.leader()) || MaintenanceService.isActive(state)) {
+        if (!node.self().equals(state.leader()) || MaintenanceService.isAdvancing(state)) {
             return;
         }
         PlatformSnapshot snapshot = Objects.requireNonNull(context).snapshots().takeConfirmed();

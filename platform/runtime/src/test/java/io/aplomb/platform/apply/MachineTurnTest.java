@@ -88,7 +88,7 @@ class MachineTurnTest {
     private Maintenance run(Maintenance first) throws Exception {
         FakeHost host = new FakeHost();
         Maintenance state = first;
-        for (int round = 0; state.isActive(); round++) {
+        for (int round = 0; state.isActive() && !state.isHeld(); round++) {
             assertThat(round).isLessThan(100);
             cluster.self = state.machine();
             switch (state.stage()) {
@@ -196,6 +196,29 @@ class MachineTurnTest {
                                 List.of())));
 
         assertThat(patched).containsExactly("n2", "w", "n1");
+    }
+
+    @Test
+    void manualMaintenance_holdsOneMachineOutOfService_untilItsEnd() throws Exception {
+        Maintenance.Order order =
+                new Maintenance.Order(
+                        List.of(), false, List.of("n1", "n2", "w"), ORDER.balancers(), List.of());
+
+        Maintenance held = run(Maintenance.of(1, order));
+
+        assertThat(cluster.log)
+                .containsSubsequence("db switchover n2", "node standby n1 --wait=300");
+        assertThat(cluster.standby).containsExactly("n1");
+        assertThatThrownBy(() -> platform.apply(FakePlatform.FILE))
+                .hasMessageContaining("to end it: aplomb maintain --end n1");
+
+        cluster.maintenance = Optional.of(held.returning());
+        Maintenance ended = run(held.returning());
+
+        assertThat(ended.failure()).isEmpty();
+        assertThat(ended.requests()).hasSize(1);
+        assertThat(patched).isEmpty();
+        platform.assertConverged(FakePlatform.FILE);
     }
 
     @Test
