@@ -3,6 +3,7 @@ package io.aplomb.console.api;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.CommandRun;
 import io.aplomb.base.Clock;
 import io.aplomb.console.access.Authenticator;
 import io.aplomb.console.access.Caller;
@@ -200,6 +201,9 @@ final class Auditor {
             return parseBody(reply, ActionOutcome.class)
                     .map(outcome -> (outcome.done() ? "done: " : "not done: ") + outcome.text())
                     .orElse("done");
+        }
+        if (operation.responseType() == CommandRun.class) {
+            return "started";
         }
         return reply.status() < FIRST_FAILURE ? "done" : "not done";
     }

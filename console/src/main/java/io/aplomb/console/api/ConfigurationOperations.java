@@ -2,6 +2,7 @@ package io.aplomb.console.api;
 
 import com.google.gson.reflect.TypeToken;
 import io.aplomb.api.platform.ActionOutcome;
+import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.ApiOperation.AuditMode;
 import io.aplomb.console.api.ApiOperation.Kind;
@@ -22,6 +23,9 @@ import java.util.Optional;
 final class ConfigurationOperations {
 
     private static final String DOCUMENT = "/configurations/{machine}/{name}";
+
+    /** The files that each {@code aplomb apply} writes anew. */
+    private static final List<String> GENERATED = List.of("haproxy.cfg", "default.vcl");
 
     private final Platform platform;
 
@@ -124,6 +128,7 @@ final class ConfigurationOperations {
     private Reply apply(ApiCall call) throws IOException, HttpStatusException {
         ApplyRequest change = call.body(ApplyRequest.class);
         List<DocumentName> documents = documents(call, change.alsoOn());
+        refuseGenerated(call.name("name"));
         return JsonResponses.outcome(
                 platform.apply(
                         documents, change.seen(), change.text(), call.author(), change.why()));
@@ -132,10 +137,21 @@ final class ConfigurationOperations {
     private Reply rollBack(ApiCall call) throws IOException, HttpStatusException {
         RollbackRequest rollback = call.body(RollbackRequest.class);
         List<DocumentName> documents = documents(call, rollback.alsoOn());
+        refuseGenerated(call.name("name"));
         checkVersion(documents.getFirst(), rollback.version());
         String text = platform.text(documents.getFirst(), Optional.of(rollback.version()));
         return JsonResponses.outcome(
                 platform.apply(documents, rollback.seen(), text, call.author(), rollback.why()));
+    }
+
+    private void refuseGenerated(String name) throws IOException, HttpStatusException {
+        ClusterOverview cluster = platform.snapshot().cluster();
+        if (cluster != null && cluster.service() != null && GENERATED.contains(name)) {
+            throw new HttpStatusException(
+                    HttpStatusException.CONFLICT,
+                    name + " is generated from the platform file.",
+                    "Change that file, and run: aplomb apply");
+        }
     }
 
     private void checkVersion(DocumentName document, int number)

@@ -38,7 +38,6 @@ public final class JsonResponses {
                     .create();
 
     private static final int OK = 200;
-    private static final int CONFLICT = 409;
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "application/json", "Cache-Control", "no-store");
 
@@ -58,7 +57,7 @@ public final class JsonResponses {
 
     /** Returns the result of an action: status 200 if it was done, otherwise 409. */
     static Reply outcome(ActionOutcome outcome) {
-        return reply(outcome.done() ? OK : CONFLICT, outcome);
+        return reply(outcome.done() ? OK : HttpStatusException.CONFLICT, outcome);
     }
 
     /** Returns a 200 response with already serialized JSON. */

@@ -1,5 +1,6 @@
 package io.aplomb.console.api;
 
+import io.aplomb.api.platform.BackupStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
 import io.aplomb.api.platform.DatabaseStatus;
@@ -61,6 +62,13 @@ final class NameValidator {
                                 .filter(each -> each.name().equals(database))
                                 .flatMap(each -> each.members().stream())
                                 .map(DatabaseStatus.DatabaseMember::node)));
+    }
+
+    void backup(String job) throws HttpStatusException {
+        check(
+                "backup job",
+                job,
+                ofCluster(cluster -> cluster.backups().stream().map(BackupStatus::name)));
     }
 
     void virtualIp(String name) throws HttpStatusException {

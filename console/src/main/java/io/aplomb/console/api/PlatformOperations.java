@@ -85,8 +85,12 @@ final class PlatformOperations {
                 "/findings",
                 Role.VIEWER,
                 "Returns the findings of aplomb doctor for every machine.",
+                List.of(new Query("language", Kind.TEXT, "en", "en or fr")),
                 JsonArray.class,
-                _ -> JsonResponses.text(services.platform().findings()));
+                call ->
+                        JsonResponses.text(
+                                services.platform()
+                                        .findings("fr".equals(call.queries().get("language")))));
         table.get(
                 "/logs/{machine}",
                 Role.OPERATOR,

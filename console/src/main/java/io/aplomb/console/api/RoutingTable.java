@@ -22,6 +22,7 @@ final class RoutingTable {
         new AccessOperations(services).addTo(operations);
         new PlatformOperations(services).addTo(operations);
         new ActionOperations(services).addTo(operations);
+        new CommandOperations(services).addTo(operations);
         new ConfigurationOperations(services).addTo(operations);
         operations.add(
                 new ApiOperation(

@@ -3,8 +3,10 @@ package io.aplomb.console.backend;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.CommandRun;
 import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.LogSearch;
+import io.aplomb.api.platform.PlatformCommand;
 import io.aplomb.api.platform.PlatformSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +31,16 @@ public interface Platform {
     ActionOutcome act(Action action, String author) throws IOException;
 
     /**
+     * Starts a command of a platform on one of its machines.
+     *
+     * @param author the user name to record in the history
+     */
+    CommandRun start(PlatformCommand command, String author) throws IOException;
+
+    /** Returns the progress of a command that {@link #start} has returned, if it is still known. */
+    Optional<CommandRun> progress(String machine, String id) throws IOException;
+
+    /**
      * Returns the incidents of the given period up to now, newest first, as a JSON array in the
      * format of {@code aplomb timeline --json}.
      */
@@ -38,7 +50,7 @@ public interface Platform {
     String availability(Duration since) throws IOException;
 
     /** Returns the findings of {@code aplomb doctor} for every machine, as JSON. */
-    String findings() throws IOException;
+    String findings(boolean french) throws IOException;
 
     /** Returns the configuration documents of all machines. */
     List<Document> documents() throws IOException;

@@ -20,6 +20,9 @@ public final class HttpStatusException extends Exception {
     /** The path does not support the method. */
     public static final int METHOD_NOT_ALLOWED = 405;
 
+    /** The request conflicts with the present state. */
+    public static final int CONFLICT = 409;
+
     /** The body is too long. */
     public static final int TOO_LARGE = 413;
 

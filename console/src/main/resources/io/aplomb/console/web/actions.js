@@ -2,9 +2,10 @@
 
 import {html, nothing} from './lib/lit-html.js';
 import {callApi, path} from './api.js';
+import {machineCommands} from './commands.js';
 import {confirm} from './dialog.js';
 import {duration, listed, formatTime} from './format.js';
-import {may, state} from './store.js';
+import {isPlatform, may, state} from './store.js';
 import {many, t} from './messages.js';
 
 const BY_NODE_STATE = {
@@ -15,15 +16,19 @@ const BY_NODE_STATE = {
   OFFLINE: ['start', 'fence'],
   UNCLEAN: ['start', 'fence'],
 };
+// A platform has its own commands. These remain because the status advises them.
+const ON_A_PLATFORM = {OFFLINE: ['start'], UNCLEAN: ['fence'], MAINTENANCE: ['unmaintenance']};
 const FOR_ADMINS = ['stop', 'fence'];
+const DISABLED = 'it is disabled'; // ResourceStatus.DISABLED
 const MAX_WEIGHT = 256; // HAProxy's limit
 
 /** Renders the buttons for a node of the cluster. */
 export function nodeActions(host, overview) {
   if (!host.node || !may('operator')) return nothing;
-  const verbs = BY_NODE_STATE[host.node.state].filter(verb => !FOR_ADMINS.includes(verb) || may('admin'))
-    // Only a daemon that answers can start its node. On a platform, maintenance means "aplomb maintain", and not this mode of pcs.
-    .filter(verb => (verb !== 'start' || host.machine?.reachable !== false) && (verb !== 'maintenance' || !state.snapshot.cluster?.service));
+  const verbs = ((isPlatform() ? ON_A_PLATFORM : BY_NODE_STATE)[host.node.state] ?? []).filter(verb => !FOR_ADMINS.includes(verb) || may('admin'))
+    .filter(verb => verb !== 'start' || host.machine?.reachable !== false); // only a daemon that answers can start its node
+  const commands = isPlatform() ? machineCommands(host) : [];
+  if (commands.length > 0) return commands;
   return buttons(verbs, 'node', verb => confirm({
     title: t(`node.${verb}.ask`, host.name),
     consequences: [t(`node.${verb}.what`), ...whatMoves(host, verb, overview)],
@@ -53,15 +58,12 @@ function lastCost(subjects) {
   return last.outageMs > 0 ? t('cost.last', duration(last.outageMs), time) : t('cost.none', time);
 }
 
-function isBoundToItsMachine({id}) {
-  return (state.snapshot.cluster?.service?.applications ?? []).flatMap(one => [...one.instances, ...one.workers]).some(one => one.resource === id && one.machine !== '');
-}
-
 /** Renders the buttons for a resource. */
 export function resourceActions(resource, overview) {
   if (!may('operator')) return nothing;
   const runs = resource.nodes.length > 0;
-  const verbs = [resource.trouble && 'cleanup', runs && !isBoundToItsMachine(resource) && 'move', runs && 'restart', runs ? 'disable' : 'enable', 'clear'].filter(Boolean);
+  const general = isPlatform() ? [resource.trouble === DISABLED && 'enable'] : [runs && 'move', runs && 'restart', runs ? 'disable' : 'enable', 'clear'];
+  const verbs = [resource.trouble && 'cleanup', ...general].filter(Boolean);
   const others = overview.hosts.filter(one => one.node?.state === 'ONLINE' && !one.node.witness && !resource.nodes.includes(one.name));
   return buttons(verbs, 'resource', verb => confirm({
     title: t(`resource.${verb}.ask`, resource.id),
@@ -90,7 +92,7 @@ export function databaseActions(database) {
 
 /** Renders the buttons for a server of the load balancers. */
 export function serverActions(server, pool) {
-  if (!may('operator')) return nothing;
+  if (!may('operator') || isPlatform()) return nothing;
   const verbs = server.state === 'aside' ? ['ready', 'drain', 'maintenance', 'weight'] : ['drain', 'maintenance', 'weight'];
   const current = server.views[0].server;
   const others = pool.servers.filter(one => one !== server && ['up', 'failing'].includes(one.state)).length;
@@ -133,5 +135,5 @@ export function monitorActions(monitor) {
 }
 
 function buttons(verbs, kind, press) {
-  return html`${verbs.map(verb => html`<button type="button" class=${FOR_ADMINS.includes(verb) ? 'disruptive' : ''} @click=${() => press(verb)}>${t(`${kind}.${verb}`)}</button>`)}`;
+  return verbs.length === 0 ? nothing : html`${verbs.map(verb => html`<button type="button" class=${FOR_ADMINS.includes(verb) ? 'disruptive' : ''} @click=${() => press(verb)}>${t(`${kind}.${verb}`)}</button>`)}`;
 }

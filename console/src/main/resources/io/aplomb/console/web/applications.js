@@ -1,10 +1,11 @@
-// The applications of a platform file: release, instances, workers, jobs and latest output.
+// The applications of a platform file: releases, instances, workers, jobs and latest output.
 
 import {html, nothing} from './lib/lit-html.js';
 import {callApi, path} from './api.js';
+import {applicationCommands, rollbackCommand} from './commands.js';
 import {tag, when, whenLoaded} from './parts.js';
 import {may, redraw, state} from './store.js';
-import {t} from './messages.js';
+import {failureText, t} from './messages.js';
 
 const LINES = 50;
 const FOUND_LINES = 500;
@@ -23,33 +24,42 @@ export function applicationsPage() {
 }
 
 function application(one) {
-  return html`<section><h2>${one.name}</h2>
+  // A resource's name is that of its application, a separator, and that of the part.
+  const part = ({id}) => id.slice(one.name.length + 1).replace(/^(worker|job)-/, '');
+  return html`<section><div class="bar"><h2>${one.name}</h2><span class="end"></span>${applicationCommands(one)}</div>
     <p>${one.release === 0 ? t('application.rollout') : html`${t('application.release', one.release)}, ${when(one.releasedAtMs)}`}
       ${one.maintenance ? tag('aside', t('application.maintenance')) : nothing}</p>
-    ${table([t('application.process'), t('machine.state'), t('machine')], [...one.instances, ...one.workers].map(process))}
-    ${table([t('application.job'), t('machine'), t('application.last.run'), t('application.result'), t('application.missed')], one.jobs.map(job))}
+    ${table([t('application.instance'), t('machine.state'), t('machine')], one.instances.map(each => [part(each), ...process(each)]))}
+    ${table([t('application.worker'), t('machine.state'), t('machine')], one.workers.map(each => [part(each), ...process(each)]))}
+    ${table([t('application.job'), t('application.result'), t('application.last.run'), t('machine'), t('application.missed')],
+    one.jobs.map(job => [part(job), result(job), time(job.startedAtMs), job.machine, time(job.missedAtMs)]))}
+    <h3>${t('releases')}</h3><ul class="releases">${one.releases.map(each => release(one, each))}</ul>
     ${may('operator') ? html`${searchForm(one.name)}${whenLoaded(view.logs.get(one.name), ({lines}) => log(one.name, lines))}` : nothing}</section>`;
 }
 
+function release(application, {number, atMs, author, commit, failure}) {
+  const inUse = number === application.release;
+  return html`<li><div>${failure ? tag('down', t('release.failed')) : html`<strong>${t('application.release', number)}</strong>`}
+    <span class="faint">${when(atMs)}${author ? ', ' + t('release.by', author) : ''}</span>
+    <p>${commit}</p>${failure ? html`<p class="faint" lang="en">${failure}</p>` : nothing}</div>
+    ${failure ? nothing : inUse ? tag('up', t('release.current')) : rollbackCommand(application.name, number)}</li>`;
+}
+
 function table(titles, rows) {
-  return rows.length === 0 ? nothing : html`<div class="wide"><table>
+  return rows.length === 0 ? nothing : html`<div class="wide"><table class="parts">
     <thead><tr>${titles.map(title => html`<th scope="col">${title}</th>`)}</tr></thead>
     <tbody>${rows.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>${cells.map(cell => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>`;
 }
 
-function process({id, nodes, role, trouble}) {
+function process({nodes, role, trouble}) {
   const status = role === 'Started' ? tag('up', t('application.running')) : tag(trouble ? 'down' : 'idle', t('application.stopped'));
-  return [id, html`${status} <span class="faint">${trouble}</span>`, nodes.join(', ')];
-}
-
-function job(one) {
-  return [one.id, one.machine, time(one.startedAtMs), result(one), time(one.missedAtMs)];
+  return [html`${status} <span class="faint">${failureText(trouble)}</span>`, nodes.join(', ')];
 }
 
 function result({startedAtMs, running, failure}) {
   if (startedAtMs === 0) return nothing;
   if (running) return tag('idle', t('application.running'));
-  return failure ? tag('down', failure) : tag('up', t('application.succeeded'));
+  return failure ? tag('down', failureText(failure)) : tag('up', t('application.succeeded'));
 }
 
 function time(ms) {

@@ -5,18 +5,32 @@ import {callApi, path} from './api.js';
 import {confirm} from './dialog.js';
 import {difference} from './diff.js';
 import {mark, whenLoaded, when} from './parts.js';
-import {may, redraw, state} from './store.js';
+import {isDue, isPlatform, may, redraw, state} from './store.js';
 import {t} from './messages.js';
 
 const FULL_VERSIONS = 12;
+const REFRESH_MS = 5_000;
+const GENERATED = ['haproxy.cfg', 'default.vcl']; // on a platform; the API refuses to change them
 
-// State of the open document: its active text, the user's draft and the last check result.
-const view = {documents: null, requested: false, open: '', text: null, draft: '', versions: null, outcome: null, checking: false};
+// State of the open document: its active text, the user's draft, the version from which that was made, and the last check result.
+const view = {documents: null, open: '', text: null, draft: '', seen: 0, versions: null, outcome: null, checking: false};
 const drafts = new Map(); // those of the other documents
+
+addEventListener('beforeunload', event => {
+  if (state.session && (isChanged() || drafts.size > 0)) event.preventDefault();
+});
+
+function isChanged() {
+  return typeof view.text === 'string' && view.draft !== view.text;
+}
+
+function isGenerated(document) {
+  return isPlatform() && GENERATED.includes(document.name.name);
+}
 
 /** Renders the page. */
 export function configurationPage() {
-  if (!view.requested) load();
+  if (isDue(view, REFRESH_MS)) follow();
   const selected = state.rest.join('/');
   if (Array.isArray(view.documents) && selected !== '' && selected !== view.open) openDocument(selected);
   return html`<h1 class="unseen">${t('page.configuration')}</h1>${whenLoaded(view.documents, documents => html`<div class="config-layout">
@@ -37,13 +51,19 @@ function byName(documents) {
 }
 
 async function load() {
-  view.requested = true;
-  view.documents = await callApi('GET', '/configurations').catch(failure => failure);
+  view.documents = await callApi('GET', '/configurations').catch(failure => (Array.isArray(view.documents) ? view.documents : failure));
   redraw();
 }
 
+/** Shows another user's change, unless there is a draft. That keeps its version, so it cannot overwrite the change. */
+async function follow() {
+  await load();
+  const open = view.text !== null && view.documents.find(one => keyOf(one) === view.open);
+  if (open && open.current.number !== view.seen && !isChanged()) await openDocument(view.open);
+}
+
 async function openDocument(key) {
-  if (typeof view.text === 'string' && view.draft !== view.text && key !== view.open) drafts.set(view.open, view.draft);
+  if (isChanged() && key !== view.open) drafts.set(view.open, {draft: view.draft, seen: view.seen});
   Object.assign(view, {open: key, text: null, versions: null, outcome: null});
   const document = view.documents.find(one => keyOf(one) === key);
   if (!document) return;
@@ -53,7 +73,7 @@ async function openDocument(key) {
     callApi('GET', url + '/versions').catch(failure => failure),
   ]);
   if (view.open !== key) return; // another document was opened in the meantime
-  Object.assign(view, {text, draft: drafts.get(key) ?? (typeof text === 'string' ? text : ''), versions});
+  Object.assign(view, {text, draft: typeof text === 'string' ? text : '', seen: document.current.number, versions}, drafts.get(key));
   drafts.delete(key);
   redraw();
 }
@@ -65,20 +85,20 @@ function urlOf(document) {
 function editor(document) {
   if (!document) return html`<p>${t('documents.none')}</p>`;
   return html`<section class="editor"><div class="bar"><h2>${document.name.name} <span class="faint">${t('on', document.name.machine)}</span></h2>
-    ${view.draft !== view.text && typeof view.text === 'string' ? html`<span class="tag failing">${mark('failing')}${t('draft')}</span>` : nothing}</div>
-    ${whenLoaded(view.text, () => html`${textEditor()}${checkResult()}
+    ${isChanged() ? html`<span class="tag failing">${mark('failing')}${t('draft')}</span>` : nothing}</div>
+    ${whenLoaded(view.text, () => isGenerated(document) ? html`<p class="notice">${t('documents.generated')}</p>${textEditor(false)}` : html`${textEditor(true)}${checkResult()}
       <div class="bar sticky"><button type="button" aria-disabled=${view.checking} @click=${() => check(document)}>${t('check')}</button>
         ${may('admin') ? html`<button type="button" class="primary" ?disabled=${view.draft === view.text} @click=${() => apply(document)}>${t('apply')}</button>` : nothing}
         <button type="button" class="quiet" ?disabled=${view.draft === view.text} @click=${() => edit(view.text)}>${t('discard')}</button></div>`)}
     <h2>${t('history')}</h2>${whenLoaded(view.versions, versions => history(document, versions))}</section>`;
 }
 
-function textEditor() {
+function textEditor(editable) {
   const lines = view.draft.split('\n');
   const wrong = new Set(errorLines());
   return html`<div class="code-editor"><ol aria-hidden="true">${lines.map((_, index) => html`<li class=${wrong.has(index + 1) ? 'wrong' : ''}>${index + 1}</li>`)}</ol>
-    <textarea id="draft" aria-label=${t('text')} spellcheck="false" autocapitalize="off" wrap="off" rows=${lines.length} ?readonly=${!may('operator')}
-      aria-describedby="check-result" aria-invalid=${wrong.size > 0} .value=${view.draft} @input=${event => edit(event.target.value)}></textarea></div>`;
+    <textarea id="draft" aria-label=${t('text')} spellcheck="false" autocapitalize="off" wrap="off" rows=${lines.length} ?readonly=${!editable}
+      aria-describedby=${editable ? 'check-result' : nothing} aria-invalid=${wrong.size > 0} .value=${view.draft} @input=${event => edit(event.target.value)}></textarea></div>`;
 }
 
 function edit(draft) {
@@ -137,7 +157,7 @@ async function rollBack(document, version) {
 /** Asks for confirmation before applying a text: shows the diff, and asks for further machines and a reason. */
 function confirmChange(document, title, verb, before, after, run) {
   const others = view.documents.filter(one => one.name.name === document.name.name && one !== document);
-  const seen = document.current.number;
+  const {seen} = view;
   confirm({
     title, verb,
     consequences: [t('apply.what')],
@@ -165,7 +185,7 @@ function differences(before, after) {
 function history(document, versions) {
   const row = version => html`<tr><th scope="row">${version.number}</th><td>${when(version.atMs)}</td><td>${version.author || html`<span class="faint">${t('history.file')}</span>`}</td><td>${version.why}</td>
     <td class="n">${version.number === document.current.number ? html`<span class="tag up">${mark('up')}${t('history.now')}</span>`
-      : may('admin') ? html`<button type="button" class="quiet" @click=${() => rollBack(document, version)}>${t('roll-back.to')}<span class="unseen"> ${version.number}</span></button>` : nothing}</td></tr>`;
+      : may('admin') && !isGenerated(document) ? html`<button type="button" class="quiet" @click=${() => rollBack(document, version)}>${t('roll-back.to')}<span class="unseen"> ${version.number}</span></button>` : nothing}</td></tr>`;
   return html`<div class="wide"><table class="versions"><thead><tr><th scope="col">${t('version')}</th><th scope="col">${t('time')}</th><th scope="col">${t('who')}</th><th scope="col">${t('why')}</th><th></th></tr></thead>
     <tbody>${versions.slice(0, FULL_VERSIONS).map(row)}</tbody></table></div>
     ${versions.length <= FULL_VERSIONS ? nothing : html`<details><summary>${t('history.older')}</summary><div class="wide"><table class="versions"><tbody>${versions.slice(FULL_VERSIONS).map(row)}</tbody></table></div></details>`}`;

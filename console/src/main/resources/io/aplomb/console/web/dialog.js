@@ -57,11 +57,14 @@ export function sheet(title, body, buttons = nothing) {
  * Asks for confirmation, runs an action and shows its result.
  *
  * Options: title; consequences: explanatory texts; verb: the button label; danger: whether the action may disrupt service;
- * fields: renders extra inputs; run: takes the form's values and returns a promise of an outcome; then: called on success.
+ * fields: renders extra inputs; then: called on success;
+ * run: takes the form's values and a function that shows lines of output, and returns a promise of an outcome,
+ * whose member done is null if the result has not been seen.
  */
 export function confirm(options) {
   let working = false;
   let refusal = '';
+  let lines = [];
   const submit = async event => {
     event.preventDefault();
     if (working) return;
@@ -70,9 +73,12 @@ export function confirm(options) {
     drawDialog();
     let outcome;
     try {
-      outcome = await options.run(values);
+      outcome = await options.run(values, latest => {
+        lines = latest;
+        drawDialog();
+      });
     } catch (failure) {
-      outcome = {done: false, text: [failure.message, failure.advice].filter(Boolean).join('\n')};
+      outcome = {done: failure.status === 0 || failure.status >= 500 ? null : false, text: [failure.message, failure.advice].filter(Boolean).join('\n')};
       // The user can correct the fields.
       if (options.fields && (failure.status === 400 || failure.status === 409)) {
         working = false;
@@ -82,20 +88,28 @@ export function confirm(options) {
       }
     }
     show(() => result(options, outcome));
-    if (outcome?.done !== false) options.then?.(outcome);
+    if (stateOf(outcome) === 'up') options.then?.(outcome);
   };
   show(() => html`<form @submit=${submit}>${sheet(options.title, html`
     ${options.consequences.filter(Boolean).map(text => html`<p>${text}</p>`)}
-    ${options.fields?.() ?? nothing}
+    ${options.fields?.() ?? nothing}${output(lines)}
     ${refusal ? html`<p role="alert" class="trouble lines">${mark('down')}${refusal}</p>` : nothing}`, html`
-    <button type="button" ?data-first=${options.danger} @click=${close}>${t('cancel')}</button>
+    <button type="button" ?data-first=${options.danger} @click=${close}>${t(working ? 'close' : 'cancel')}</button>
     <button class=${options.danger ? 'danger' : 'primary'} ?data-first=${!options.danger && !options.fields} aria-disabled=${working}>
       ${working ? t('working') : options.verb}</button>`)}</form>`);
 }
 
+function stateOf(outcome) {
+  return outcome?.done === null ? 'unknown' : outcome?.done === false ? 'down' : 'up';
+}
+
+function output(lines = []) {
+  return lines.length === 0 ? nothing : html`<pre class="log output wider" lang="en">${lines.join('\n')}</pre>`;
+}
+
 function result(options, outcome) {
-  const done = outcome?.done !== false;
-  return sheet(options.title, html`<div class="outcome ${done ? 'up' : 'down'}" role="status">${mark(done ? 'up' : 'down')}
-    <div><strong>${t(done ? 'outcome.done' : 'outcome.not')}</strong><p class="lines">${outcome?.text ?? ''}</p>${options.after?.(outcome) ?? nothing}</div></div>`,
+  const how = stateOf(outcome);
+  return sheet(options.title, html`<div class="outcome ${how}" role="status">${mark(how)}
+    <div><strong>${t('outcome.' + how)}</strong><p class="lines">${outcome?.text ?? ''}</p>${options.after?.(outcome) ?? nothing}</div></div>${output(outcome?.lines)}`,
   html`<button type="button" class="primary" data-first @click=${close}>${t('close')}</button>`);
 }

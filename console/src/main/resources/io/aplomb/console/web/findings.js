@@ -3,17 +3,19 @@
 import {html, nothing} from './lib/lit-html.js';
 import {callApi} from './api.js';
 import {mark, whenLoaded} from './parts.js';
-import {redraw, state} from './store.js';
-import {many, t} from './messages.js';
+import {isDue, redraw} from './store.js';
+import {language, many, t} from './messages.js';
 
 const POLL_MS = 3_000;
+const REFRESH_MS = 30_000; // an examination writes to the disks
 const SHAPES = {error: 'down', warning: 'failing', advice: 'idle'};
 
-const view = {response: null, requested: false, copied: ''};
+const view = {response: null, language: '', settled: false, copied: ''};
 
 /** Renders the page. */
 export function findingsPage() {
-  if (!view.requested) refresh();
+  if (view.language !== language) refresh();
+  if (isDue(view, view.settled ? REFRESH_MS : POLL_MS)) read();
   return html`<div class="bar"><h1>${t('page.findings')}</h1><button type="button" class="end" @click=${refresh}>${t('findings.again')}</button></div>
     ${whenLoaded(view.response, findings => {
       const fine = findings.filter(one => one.severity === 'fine');
@@ -25,18 +27,18 @@ export function findingsPage() {
     })}`;
 }
 
-async function refresh() {
-  Object.assign(view, {requested: true, response: null});
+function refresh() {
+  Object.assign(view, {language, response: null, loadedMs: undefined});
   redraw();
-  await read(true);
 }
 
-/** Examining a machine takes seconds and the console returns cached results, so poll until all are done. */
-async function read(first) {
-  view.response = await callApi('GET', '/findings').catch(failure => failure);
+/** Examining a machine takes seconds and the console returns cached results, so the first answer is never the last. */
+async function read() {
+  const [asked, first] = [language, view.response === null];
+  const response = await callApi('GET', '/findings?language=' + asked).catch(failure => failure);
+  if (asked !== language) return;
+  Object.assign(view, {response, settled: !first && Array.isArray(response) && !response.some(one => one.id === 'machine-busy')});
   redraw();
-  const busy = Array.isArray(view.response) && view.response.some(one => one.id === 'machine-busy');
-  if (first || busy) setTimeout(() => (state.page === 'findings' ? read(false) : Object.assign(view, {requested: false})), POLL_MS);
 }
 
 function finding(one) {

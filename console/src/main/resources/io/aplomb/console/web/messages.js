@@ -30,8 +30,14 @@ export function t(key, ...values) {
   return (messages[key] ?? key).replace(/\{(\d)\}/g, (_, index) => values[index] ?? '');
 }
 
+/** Translates how a program has ended. The cluster stores that in English, so the English text is the key. */
+export function failureText(text) {
+  const key = 'failure.' + text.replace(/\d\S*/g, 'N').replaceAll(' ', '-');
+  return key in messages ? t(key, ...text.match(/\d\S*/g) ?? []) : text;
+}
+
 /** Returns the text of a problem of the verdict. */
-export const problemText = problem => t('problem.' + problem.kind, ...(language === 'fr' ? problem.frenchValues : problem.values));
+export const problemText = problem => t('problem.' + problem.kind, ...(language === 'fr' ? problem.frenchValues.map(failureText) : problem.values));
 
 /** Returns the singular or plural text for a count, which replaces {0}. */
 export function many(key, count, ...values) {

@@ -26,7 +26,8 @@ export function tag(state, caption = t('state.' + state)) {
 }
 
 /** Returns a machine's status text: its node state, unless it is unreachable while the node is considered present. */
-export function statusLabel({state, machine, node}) {
+export function statusLabel({state, machine, node, maintained}) {
+  if (maintained && ['STANDBY', 'OFFLINE'].includes(node?.state)) return t('node.state.MAINTENANCE');
   if (machine?.reachable === false && !['OFFLINE', 'UNCLEAN'].includes(node?.state)) return t('balancer.silent');
   if (node?.witness && state === 'up') return t('witness');
   return node ? known('node.state.', node.state) : t('state.' + state);

@@ -11,8 +11,8 @@ import {dataWires, siteCards, storeCard, stores} from './data.js';
 import {bytes, count, duration, number} from './format.js';
 import {mark, statusLabel, tag, when} from './parts.js';
 import {open, opener} from './sheets.js';
-import {state} from './store.js';
-import {resourceState, sheetOf, survey} from './survey.js';
+import {isPlatform, state} from './store.js';
+import {resourceState, sheetOf, survey, workOf} from './survey.js';
 import {drawWires} from './wires.js';
 import {known, many, problemText, t} from './messages.js';
 
@@ -39,17 +39,19 @@ export function platformPage() {
       ${lane('clients', [clients(overview)])}
       ${lane('addresses', overview.addresses.map(address))}
       ${lane('balancers', folded(overview.balancers, one => balancer(one, overview), 'balancers.more'))}
-      ${lane('servers', pools(overview.pools))}
-      ${lane('resources', [...data.map(storeCard), ...resources(others)])}
+      ${lane('servers', pools(overview.pools), isPlatform() && 'applications')}
+      ${lane('resources', [...data.map(storeCard), ...(isPlatform() ? [] : resources(others))], isPlatform() && 'data')}
       ${lane('site', siteCards(site))}
     </section>
+    ${isPlatform() ? machines(overview.hosts) : nothing}
     ${databases(state.snapshot.cluster?.databases ?? [])}
     ${volumes(state.snapshot.cluster?.volumes ?? [])}
     ${mirrors(state.snapshot.cluster?.mirrors ?? [])}
     ${backups(state.snapshot.cluster?.backups ?? [])}
     ${sites(state.snapshot.cluster?.site)}
     ${monitoredServices(overview.monitors)}
-    ${machines(overview.hosts)}`;
+    ${isPlatform() ? html`<details class="more cluster"><summary>${t('resources.all')}</summary>
+      <ul class="rows">${state.snapshot.cluster.resources.map(resource => resourceRow(resource))}</ul></details>` : machines(overview.hosts)}`;
 }
 
 function headline(overview) {
@@ -73,13 +75,13 @@ function headline(overview) {
 
 function problemLine(problem, overview) {
   const sheet = sheetOf(problem, overview);
-  return html`<span>${problemText(problem)} <code class="faint">${problem.command}</code></span>
+  return html`<span>${problemText(problem)}<code class="faint advice">${problem.command}</code></span>
     ${sheet ? opener(sheet, t('details'), 'quiet') : nothing}`;
 }
 
-function lane(name, cards) {
+function lane(name, cards, title) {
   if (cards.length === 0) return nothing;
-  return html`<section class="lane ${name}"><h2>${t('lane.' + name)}</h2>${cards}</section>`;
+  return html`<section class="lane ${name}"><h2>${t('lane.' + (title || name))}</h2>${cards}</section>`;
 }
 
 /** Renders cards for all unhealthy items and a few healthy ones; the rest are collapsed. */
@@ -106,10 +108,11 @@ function clients(overview) {
 }
 
 function address(one) {
+  const title = one.kind === 'resource' ? one.addresses[0] ?? one.name : one.name;
   const next = one.others.find(other => other.state === 'BACKUP');
   return html`<div class="card ${one.state}" data-wire="a:${one.name}">
-    <h3>${mark(one.state, t('state.' + one.state))}${opener(one.kind === 'router' ? ['address', one.name] : ['resource', one.name], one.name)}</h3>
-    ${one.addresses.map(text => html`<p><code>${text}</code></p>`)}
+    <h3>${mark(one.state, t('state.' + one.state))}${opener(one.kind === 'router' ? ['address', one.name] : ['resource', one.name], title)}</h3>
+    ${one.addresses.filter(text => text !== title).map(text => html`<p><code>${text}</code></p>`)}
     <p>${one.holders.length > 0 ? html`${t('address.has', one.holders.join(', '))}${one.sinceMs > 0 ? html` <span class="faint together">${t('since.short')} ${when(one.sinceMs)}</span>` : nothing}` : html`<strong>${t('address.none')}</strong>`}</p>
     ${next ? html`<p class="faint">${t('address.next', next.machine)}</p>` : nothing}</div>`;
 }
@@ -138,11 +141,19 @@ function pools(all) {
 function pool(one) {
   const inFull = one.servers.length <= FULL_SERVERS ? one.servers : one.servers.filter(server => server.state !== 'up');
   return html`<div class="card ${one.state}" data-wire="p:${one.name}">
-    <h3>${mark(one.state, t('state.' + one.state))}<span class="name">${one.name}</span><span class="role">${t('pool.serving', one.serving, one.servers.length)}</span></h3>
+    <h3>${mark(one.state, t('state.' + one.state))}${isPlatform() ? html`<a href="#/applications">${one.name}</a>` : html`<span class="name">${one.name}</span>`}<span class="role">${t('pool.serving', one.serving, one.servers.length)}</span></h3>
     ${one.servers.length <= FULL_SERVERS ? nothing : html`<div class="cells" aria-hidden="true" @click=${event => event.target.dataset.name && open(['server', one.name, event.target.dataset.name])}>${one.servers.map(server => html`<i class=${server.state} title=${server.name} data-name=${server.name}></i>`)}</div>`}
-    <ul class="rows">${inFull.slice(0, 2 * FULL_SERVERS).map(server => html`<li class=${server.state}>${mark(server.state, t('state.' + server.state))}${opener(['server', one.name, server.name], server.name)}
+    <ul class="rows">${inFull.slice(0, 2 * FULL_SERVERS).map(server => html`<li class=${server.state}>${mark(server.state, t('state.' + server.state))}${opener(['server', one.name, server.name], serverLabel(server, one))}
       <span class="faint">${server.state === 'up' ? (server.views[0].server.backup ? t('server.backup') : t('per.second', count(server.requestRate))) : server.views[0].server.status}</span></li>`)}</ul>
     ${one.queued > 0 ? html`<p>${mark('failing')}${many('pool.queued', one.queued)}</p>` : nothing}</div>`;
+}
+
+/** On a platform, the only instance of an application on a machine goes by the name of that machine. */
+function serverLabel(server, pool) {
+  const instances = state.snapshot.cluster?.service?.applications.flatMap(one => one.instances) ?? [];
+  const machineOf = ({views}) => instances.find(one => one.address === views[0].server.address)?.machine;
+  const machine = machineOf(server);
+  return machine && pool.servers.filter(other => machineOf(other) === machine).length === 1 ? machine : server.name;
 }
 
 function resources(groups) {
@@ -186,10 +197,10 @@ function machines(hosts) {
 
 function machineRow(host, linked) {
   const {machine, node} = host;
-  const runs = [...(machine?.proxies.length > 0 ? [t('machine.proxy')] : []), ...host.resources.map(resource => resource.id)];
+  const runs = [...(machine?.proxies.length > 0 && !isPlatform() ? [t('machine.proxy')] : []), ...workOf(host, state.snapshot)];
   return html`<tr><th scope="row">${opener(['machine', host.name], host.name)}</th>
     <td>${tag(host.state, statusLabel(host))}</td>
-    <td>${runs.length > 4 ? many('machine.things', runs.length) : runs.join(', ')}</td>
+    <td>${runs.length > 4 && !isPlatform() ? many('machine.things', runs.length) : runs.join(', ')}</td>
     <td class="n">${machine?.reachable ? html`${number(machine.load, 2)} <span class="faint">/ ${machine.processors}</span>` : ''}</td>
     <td class="n">${machine?.reachable ? html`${bytes(machine.memoryFreeBytes)} <span class="faint">/ ${bytes(machine.memoryBytes)}</span>` : ''}</td>
     ${linked ? html`<td>${links(host.state === 'down' ? [] : node?.links ?? [])}</td>` : nothing}</tr>`;

@@ -5,8 +5,8 @@ import {addressActions, monitorActions, nodeActions, resourceActions, serverActi
 import {sheet, show} from './dialog.js';
 import {bytes, count, duration, number} from './format.js';
 import {facts, statusLabel, tag, when} from './parts.js';
-import {state} from './store.js';
-import {resourceState, serverState, survey} from './survey.js';
+import {isPlatform, state} from './store.js';
+import {resourceState, serverState, survey, workOf} from './survey.js';
 import {known, t} from './messages.js';
 
 const SHEETS = {machine, server, resource, address, monitor};
@@ -30,8 +30,8 @@ function machine(overview, name) {
     <p>${tag(host.state, statusLabel(host))}</p>
     ${part && !part.reachable ? html`<p>${t('machine.known')}</p>` : nothing}
     ${facts(
-      [t('machine.runs'), host.resources.map(resource => resource.id).join(', ')],
-      [t('machine.addresses'), overview.addresses.filter(one => one.holders.includes(name)).map(one => one.name).join(', ')],
+      [t('machine.runs'), workOf(host, overview.snapshot).join(', ')],
+      [t('machine.addresses'), overview.addresses.filter(one => one.holders.includes(name) && !isPlatform()).map(one => one.name).join(', ')],
       [t('machine.load'), part && t('machine.load.of', number(part.load, 2), part.processors)],
       [t('machine.memory'), part && t('machine.memory.of', bytes(part.memoryFreeBytes), bytes(part.memoryBytes))],
       [t('machine.version'), part?.version],

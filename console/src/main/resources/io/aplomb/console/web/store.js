@@ -41,6 +41,11 @@ export function isDue(view, intervalMs) {
   return due;
 }
 
+/** Returns whether a platform file describes the cluster. */
+export function isPlatform() {
+  return Boolean(state.snapshot.cluster?.service);
+}
+
 /** Returns whether the user has at least the given role. */
 export function may(role) {
   const order = ['viewer', 'operator', 'admin'];

@@ -7,10 +7,7 @@ const DATABASE = /mysql|mariadb|pgsql|postgres|galera|redis|mongo|oracle|db2|sla
 const STORAGE = /filesystem|drbd|gluster|lvm|nfs|exportfs|iscsi|zfs|raid/i;
 const ADDRESS = /ipaddr|ipsrcaddr|\bvip\b/i;
 const PLATFORM_DATABASE = 'database';
-const NEARLY_FULL = 0.8;
-
-/** The kinds of volume problem that the loss of a machine causes. */
-const MISSING_COPY = ['brick-unknown', 'no-redundancy'];
+const byName = new Intl.Collator('en', {numeric: true}).compare;
 
 /** Returns a server's state, given its status in the statistics. */
 export function serverState(status) {
@@ -43,8 +40,8 @@ export function worstState(states) {
 export function survey(snapshot) {
   const machines = snapshot.machines;
   const nodes = snapshot.cluster?.nodes ?? [];
-  const names = [...new Set([...machines.map(machine => machine.name), ...nodes.map(node => node.name)])];
-  const hosts = names.map(name => host(name, machines, nodes, snapshot.cluster?.resources ?? []));
+  const names = [...new Set([...machines.map(machine => machine.name), ...nodes.map(node => node.name)])].sort(byName);
+  const hosts = names.map(name => ({...host(name, machines, nodes, snapshot.cluster?.resources ?? []), maintained: name === snapshot.cluster?.service?.maintainedMachine}));
   const addresses = [...virtualIps(machines), ...addressResources(snapshot.cluster)];
   // The applications of a platform file reach their database through a proxy, which serves no client.
   const isRoute = proxy => proxy.name === PLATFORM_DATABASE && (snapshot.cluster?.databases ?? []).some(one => one.name === proxy.name);
@@ -60,6 +57,19 @@ function host(name, machines, nodes, resources) {
   return {name, machine, node, state: machineState(machine, node), resources: resources.filter(one => one.nodes.includes(name))};
 }
 
+/** Returns the names of what a machine runs: those of the platform file if there is one, and otherwise its resources. */
+export function workOf({name, resources}, {cluster}) {
+  const ids = resources.map(resource => resource.id);
+  if (!cluster?.service) return ids;
+  const isHere = part => ids.includes(part.resource);
+  return [
+    ...ids.map(id => cluster.service.addresses[id]).filter(Boolean),
+    ...cluster.service.applications.filter(one => one.instances.some(isHere) || one.workers.some(isHere)).map(one => one.name),
+    ...cluster.databases.filter(one => one.members.some(member => member.node === name && !['offline', 'stopped'].includes(member.state))).map(one => one.name),
+    ...cluster.volumes.filter(one => one.bricks.some(brick => brick.node === name && brick.state !== 'unknown')).map(one => one.name),
+  ];
+}
+
 /** A load balancer whose process died is still shown, as down. */
 function asBalancer(one, isRoute) {
   const all = one.machine?.proxies.flatMap(proxy => proxy.frontends) ?? [];
@@ -69,11 +79,11 @@ function asBalancer(one, isRoute) {
 }
 
 function virtualIps(machines) {
-  const byName = new Map();
+  const found = new Map();
   for (const machine of machines) {
     for (const part of machine.virtualIps) {
-      const one = byName.get(part.name) ?? {kind: 'router', name: part.name, addresses: [], holders: [], others: [], sinceMs: 0};
-      byName.set(part.name, one);
+      const one = found.get(part.name) ?? {kind: 'router', name: part.name, addresses: [], holders: [], others: [], sinceMs: 0};
+      found.set(part.name, one);
       one.addresses = [...new Set([...one.addresses, ...part.addresses])];
       if (part.state === 'MASTER' && machine.reachable) {
         one.holders.push(machine.name);
@@ -83,7 +93,7 @@ function virtualIps(machines) {
       }
     }
   }
-  return [...byName.values()].map(one => ({
+  return [...found.values()].map(one => ({
     ...one,
     others: one.others.sort((a, b) => b.priority - a.priority),
     state: one.holders.length !== 1 ? 'down' : one.others.some(other => other.state !== 'BACKUP') ? 'failing' : 'up',
@@ -98,7 +108,7 @@ function isServiceAddress(resource, cluster) {
 
 function addressResources(cluster) {
   return (cluster?.resources ?? []).filter(one => isServiceAddress(one, cluster)).map(one => ({
-    kind: 'resource', name: one.id, addresses: [], holders: one.nodes, others: [], sinceMs: 0,
+    kind: 'resource', name: one.id, addresses: [cluster.service?.addresses[one.id]].filter(Boolean), holders: one.nodes, others: [], sinceMs: 0,
     state: resourceState(one), resource: one,
   }));
 }
@@ -187,5 +197,5 @@ export function sheetOf({kind, values: [name, part]}, overview) {
   if (kind.startsWith('instance-')) return ['resource', part];
   if (kind.startsWith('address-')) return [overview.addresses.find(one => one.name === name)?.kind === 'router' ? 'address' : 'resource', name];
   if (kind.startsWith('server')) return part.includes(',') ? null : ['server', name, part];
-  return /^(node|machine|link|process|daemon|balancer|frontend)/.test(kind) ? ['machine', name] : null;
+  return /^(node|machine|planned|link|process|daemon|balancer|frontend)/.test(kind) ? ['machine', name] : null;
 }

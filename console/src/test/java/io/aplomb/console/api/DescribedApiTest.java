@@ -44,6 +44,8 @@ class DescribedApiTest {
                     Map.entry("backend", "shop"),
                     Map.entry("application", "shop"),
                     Map.entry("database", "database"),
+                    Map.entry("job", "nightly"),
+                    Map.entry("run", "first"),
                     Map.entry("server", "shop-03"),
                     Map.entry("group", "shop"),
                     Map.entry("service", "http"),

@@ -45,12 +45,19 @@ final class FakeCluster {
 
     private final Map<String, Boolean> enabled = new LinkedHashMap<>();
 
+    private String group = "front";
+
     /** The last node is the witness. */
     FakeCluster(List<String> names) {
         this.names = names;
         names.forEach(name -> nodes.put(name, NodeState.ONLINE));
         IDS.forEach(id -> locations.put(id, names.getFirst()));
         IDS.forEach(id -> enabled.put(id, true));
+    }
+
+    /** A platform has no groups. */
+    void ungroup() {
+        group = "";
     }
 
     ActionOutcome apply(String node, NodeVerb verb) {
@@ -223,7 +230,7 @@ final class FakeCluster {
         return new ResourceStatus(
                 id,
                 agent,
-                id.equals("database") ? "" : "front",
+                id.equals("database") ? "" : group,
                 runs ? "Started" : "Stopped",
                 runs ? List.of(location) : List.of(),
                 nodes.get(location) != NodeState.MAINTENANCE,

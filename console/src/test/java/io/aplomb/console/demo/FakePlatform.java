@@ -4,7 +4,9 @@ import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.Action.MonitorVerb;
 import io.aplomb.api.platform.ActionOutcome;
 import io.aplomb.api.platform.ApplicationStatus;
+import io.aplomb.api.platform.ApplicationStatus.ReleaseStatus;
 import io.aplomb.api.platform.ClusterOverview;
+import io.aplomb.api.platform.CommandRun;
 import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.DatabaseWorkload.ClientSession;
 import io.aplomb.api.platform.DatabaseWorkload.LockWait;
@@ -13,7 +15,9 @@ import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.MachineStatus.MonitorStatus;
 import io.aplomb.api.platform.MachineStatus.VirtualIpStatus;
+import io.aplomb.api.platform.PlatformCommand;
 import io.aplomb.api.platform.PlatformSnapshot;
+import io.aplomb.api.platform.ServiceOverview;
 import io.aplomb.console.backend.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +51,9 @@ public final class FakePlatform implements Platform {
     private String master = BALANCERS.getFirst();
     private long masterSinceMs;
     private final List<Action> actions = new ArrayList<>();
+    private final List<PlatformCommand> commands = new ArrayList<>();
+    private Optional<CommandRun> run = Optional.of(run(true, false, "first step"));
+    private boolean hasFile;
     private int snapshotCount;
 
     /**
@@ -72,7 +79,18 @@ public final class FakePlatform implements Platform {
                         List.of(process("shop.worker-mail", "Stopped", "exited with status 2")),
                         List.of(
                                 new ApplicationStatus.JobStatus(
-                                        "shop.job-clean", startMs, "balancer-2", false, "", 0))));
+                                        "shop.job-clean", startMs, "balancer-2", false, "", 0)),
+                        List.of(
+                                new ReleaseStatus(
+                                        0,
+                                        startMs,
+                                        "bob@desk",
+                                        "77aa001 Break it",
+                                        "the release command exited with status 1"),
+                                new ReleaseStatus(
+                                        7, startMs, "ann@laptop", "3f2c9d1 Add a <b>cart</b>", ""),
+                                new ReleaseStatus(
+                                        6, startMs - 1, "bob@desk", "9b1e0aa Begin", ""))));
     }
 
     private static ClusterOverview.ResourceStatus process(String id, String role, String trouble) {
@@ -118,6 +136,71 @@ public final class FakePlatform implements Platform {
                 node, List.of(report, lookup), List.of(lookup, report), List.of(wait), "");
     }
 
+    /** Makes the cluster that of a platform file. */
+    public synchronized void applyFile() {
+        hasFile = true;
+        cluster.ungroup();
+    }
+
+    private static ServiceOverview service() {
+        var instance = new ServiceOverview.ServedInstance("web", "balancer-1", "10.0.0.1:80");
+        var job =
+                new ServiceOverview.ServedWorker(
+                        "shop.job-clean",
+                        "",
+                        true,
+                        true,
+                        "the run of 2027-01-08T03:00:00Z exited with status 3");
+        return new ServiceOverview(
+                List.of(
+                        new ServiceOverview.ServedApplication(
+                                "shop",
+                                true,
+                                false,
+                                "",
+                                List.of(instance),
+                                List.of(job),
+                                List.of())),
+                BALANCERS,
+                "",
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of("address", "192.0.2.100"),
+                null);
+    }
+
+    private static CommandRun run(boolean running, boolean done, String line) {
+        return new CommandRun("balancer-1", "first", running, done, List.of(line));
+    }
+
+    @Override
+    public synchronized CommandRun start(PlatformCommand command, String author) {
+        commands.add(command);
+        run = Optional.of(run(true, false, "first step"));
+        return run.orElseThrow();
+    }
+
+    @Override
+    public synchronized Optional<CommandRun> progress(String machine, String id) {
+        return run.filter(it -> it.id().equals(id));
+    }
+
+    /** Ends the command that is running. */
+    public synchronized void endCommand(boolean done, String line) {
+        run = Optional.of(run(false, done, line));
+    }
+
+    /** Forgets the command that is running, as a daemon that restarts does. */
+    public synchronized void forgetCommand() {
+        run = Optional.empty();
+    }
+
+    /** Returns the commands that were started, in order. */
+    public synchronized List<PlatformCommand> commands() {
+        return List.copyOf(commands);
+    }
+
     /** Returns the number of snapshots requested. */
     public synchronized int snapshotCount() {
         return snapshotCount;
@@ -150,8 +233,13 @@ public final class FakePlatform implements Platform {
                             List.of(),
                             List.of()));
         }
+        ClusterOverview status = cluster.status(atS);
         return new PlatformSnapshot(
-                wallMs.getAsLong(), "example", MACHINES.getFirst(), cluster.status(atS), machines);
+                wallMs.getAsLong(),
+                "example",
+                MACHINES.getFirst(),
+                hasFile ? status.withService(service()) : status,
+                hasFile ? machines.reversed() : machines);
     }
 
     private VirtualIpStatus address(String machine) {
@@ -236,8 +324,12 @@ public final class FakePlatform implements Platform {
     }
 
     @Override
-    public synchronized String findings() {
-        return history.findings();
+    public synchronized String findings(boolean french) {
+        return french
+                ? """
+                [{"machine": "witness", "id": "clock", "severity": "warning", "title": "L’horloge dérive", "detail": "", "fix": ""}]\
+                """
+                : history.findings();
     }
 
     @Override

@@ -6,9 +6,11 @@ import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.ClusterOverview.NodeStatus;
+import io.aplomb.api.platform.CommandRun;
 import io.aplomb.api.platform.DatabaseWorkload;
 import io.aplomb.api.platform.LogSearch;
 import io.aplomb.api.platform.MachineStatus;
+import io.aplomb.api.platform.PlatformCommand;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.console.backend.Platform;
 import io.aplomb.daemon.config.ConfigDocuments;
@@ -72,6 +74,7 @@ public final class AplombPlatform implements Platform {
     private final LocalStatusCache machine;
     private final ConfigDocuments documents;
     private final FindingsCache diagnosis;
+    private final FindingsCache frenchDiagnosis;
     private @Nullable PlatformSnapshot last;
     private long lastNs;
 
@@ -93,8 +96,9 @@ public final class AplombPlatform implements Platform {
         this.services = ConsoleRpcServices.of(environment);
         this.machine = new LocalStatusCache(self, environment);
         this.documents = new ConfigDocuments(this::machines, warning -> LOG.debug("{}", warning));
-        this.diagnosis =
-                new FindingsCache(environment, self, machines(_ -> true, this::sendIfReachable));
+        RemoteMachines all = machines(_ -> true, this::sendIfReachable);
+        this.diagnosis = new FindingsCache(environment, self, all, false);
+        this.frenchDiagnosis = new FindingsCache(environment, self, all, true);
     }
 
     /**
@@ -179,6 +183,27 @@ public final class AplombPlatform implements Platform {
             };
         } finally {
             invalidate();
+        }
+    }
+
+    @Override
+    public CommandRun start(PlatformCommand command, String author) throws IOException {
+        String node =
+                ApplicationQueries.node(snapshot(), command)
+                        .orElseThrow(() -> new IOException("only a platform has this command"));
+        return nodeClient.call(
+                node, ApplicationQueries.START, new ApplicationQueries.Order(command, author));
+    }
+
+    @Override
+    public Optional<CommandRun> progress(String machine, String id) throws IOException {
+        try {
+            return Optional.of(nodeClient.call(machine, ApplicationQueries.PROGRESS, id));
+        } catch (CallFailedException failed) {
+            if (CallFailedException.Code.of(failed) == CallFailedException.Code.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw failed;
         }
     }
 
@@ -307,8 +332,8 @@ public final class AplombPlatform implements Platform {
     }
 
     @Override
-    public String findings() throws IOException {
-        return diagnosis.get();
+    public String findings(boolean french) throws IOException {
+        return (french ? frenchDiagnosis : diagnosis).get();
     }
 
     @Override

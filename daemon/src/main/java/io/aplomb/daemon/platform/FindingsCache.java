@@ -4,13 +4,11 @@ import io.aplomb.doctor.Doctor.MachineResponse;
 import io.aplomb.doctor.LocalDiagnostics;
 import io.aplomb.doctor.RemoteMachines;
 import io.aplomb.host.process.ProgramVersion;
-import io.aplomb.host.text.MessageLanguage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,10 +47,11 @@ final class FindingsCache {
     /**
      * @param machines the machines to examine
      */
-    FindingsCache(Map<String, String> environment, String self, RemoteMachines machines) {
+    FindingsCache(
+            Map<String, String> environment, String self, RemoteMachines machines, boolean french) {
         this.doctor = new LocalDiagnostics(environment, self, ProgramVersion.number());
         this.machines = machines;
-        this.french = MessageLanguage.isFrench(Optional.empty(), environment);
+        this.french = french;
     }
 
     /** Returns the findings as JSON. */

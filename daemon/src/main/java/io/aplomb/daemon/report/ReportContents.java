@@ -75,7 +75,7 @@ final class ReportContents {
             CLUSTER_COMMANDS.forEach((name, arguments) -> add(name, () -> pcs.run(arguments)));
         }
         add("incidents.json", () -> platform.incidents(INCIDENT_PERIOD));
-        add("doctor.json", platform::findings);
+        add("doctor.json", () -> platform.findings(false));
         if (!missing.isEmpty()) {
             files.put(MISSING, String.join("\n", missing) + "\n");
         }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param maintainedMachine the machine whose turn it is in {@code aplomb maintain}, or empty
  * @param excluded the machines that are out of service because of the network, with the reasons
  * @param entryFaults the machines whose entry the others find not to serve, with the reasons
+ * @param addresses the entry's IP addresses, by the resource that holds each
  * @param lastRebuild null unless the platform has been built from its backups
  */
 public record ServiceOverview(
@@ -22,6 +23,7 @@ public record ServiceOverview(
         List<MeasuredFault> faults,
         Map<String, String> excluded,
         Map<String, String> entryFaults,
+        Map<String, String> addresses,
         @Nullable LastRebuild lastRebuild) {
     /** Copies the lists. */
     public ServiceOverview {
@@ -30,6 +32,7 @@ public record ServiceOverview(
         faults = List.copyOf(faults);
         excluded = Map.copyOf(excluded);
         entryFaults = Map.copyOf(entryFaults);
+        addresses = Map.copyOf(Objects.requireNonNullElse(addresses, Map.of()));
     }
 
     /** Returns a copy with other faults. */
@@ -41,6 +44,7 @@ public record ServiceOverview(
                 changed,
                 excluded,
                 entryFaults,
+                addresses,
                 lastRebuild);
     }
 
@@ -53,6 +57,7 @@ public record ServiceOverview(
                 faults,
                 changed,
                 entryFaults,
+                addresses,
                 lastRebuild);
     }
 

@@ -29,7 +29,8 @@ record Facts(PlatformSnapshot snapshot) {
     private static final ClusterOverview NO_CLUSTER =
             new ClusterOverview(true, "", "", false, List.of(), List.of());
     private static final ServiceOverview NO_SERVICE =
-            new ServiceOverview(List.of(), List.of(), "", List.of(), Map.of(), Map.of(), null);
+            new ServiceOverview(
+                    List.of(), List.of(), "", List.of(), Map.of(), Map.of(), Map.of(), null);
     private static final Pattern ADDRESS_AGENT = Pattern.compile("(?i)ipaddr|ipsrcaddr|\\bvip\\b");
 
     /** The state of a server for one balancer. */

@@ -70,7 +70,13 @@ record MachineChecks(Facts facts, Problems problems) {
         Impact standby = facts.cluster().service() == null ? Impact.NOTICE : Impact.WARNING;
         switch (node.state()) {
             case UNCLEAN -> addMachine(facts.other(), ProblemKind.NODE_UNCLEAN, node.name());
-            case OFFLINE -> addMachine(Impact.WARNING, ProblemKind.NODE_OFFLINE, node.name());
+            case OFFLINE ->
+                    addMachine(
+                            Impact.WARNING,
+                            answers(node.name())
+                                    ? ProblemKind.NODE_OFFLINE
+                                    : ProblemKind.MACHINE_OFFLINE,
+                            node.name());
             case PENDING -> addMachine(Impact.WARNING, ProblemKind.NODE_JOINING, node.name());
             case STANDBY -> addMachine(standby, ProblemKind.NODE_STANDBY, node.name());
             case MAINTENANCE ->
@@ -219,8 +225,11 @@ record MachineChecks(Facts facts, Problems problems) {
      * Without its daemon, a machine with a faulty network keeps its addresses until daemon-timeout.
      */
     private boolean isExcludedAndSilent(String name) {
-        return facts.service().excluded().containsKey(name)
-                && facts.reachable().stream().noneMatch(machine -> machine.name().equals(name));
+        return facts.service().excluded().containsKey(name) && !answers(name);
+    }
+
+    private boolean answers(String name) {
+        return facts.reachable().stream().anyMatch(machine -> machine.name().equals(name));
     }
 
     /** A backup router hears a master, which may be on a machine outside the snapshot. */

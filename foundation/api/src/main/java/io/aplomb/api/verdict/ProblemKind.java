@@ -16,6 +16,7 @@ public enum ProblemKind implements StatusValue {
     CLUSTER(true, "aplomb pcs status"),
     NODE_UNCLEAN(true, "aplomb stonith fence %s"),
     NODE_OFFLINE(true, "aplomb cluster start %s"),
+    MACHINE_OFFLINE(true, "aplomb doctor"),
     NODE_EXCLUDED(true, "aplomb logs %s"),
     NODE_JOINING(true, "aplomb logs %s"),
     NODE_STANDBY(true, "aplomb node unstandby %s"),

@@ -372,6 +372,7 @@ public final class AlarmPolicy {
             case NO_QUORUM,
                     NODE_UNCLEAN,
                     NODE_OFFLINE,
+                    MACHINE_OFFLINE,
                     NODE_EXCLUDED,
                     INSTANCE_STOPPED,
                     DATABASE_ALONE,

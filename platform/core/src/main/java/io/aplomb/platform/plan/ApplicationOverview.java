@@ -2,6 +2,7 @@ package io.aplomb.platform.plan;
 
 import io.aplomb.api.platform.ApplicationStatus;
 import io.aplomb.api.platform.ApplicationStatus.JobStatus;
+import io.aplomb.api.platform.ApplicationStatus.ReleaseStatus;
 import io.aplomb.api.platform.ClusterOverview.ResourceStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.api.platform.ServiceOverview.ServedApplication;
@@ -13,6 +14,7 @@ import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.job.JobState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ public record ApplicationOverview(
         PlatformSnapshot snapshot,
         Element cib,
         History history,
+        FailedReleases failures,
         List<JobState> jobs,
         MaintenancePages maintenance) {
     /** Returns the status of each application, by name. */
@@ -49,7 +52,33 @@ public record ApplicationOverview(
                 maintenance.applications().contains(name),
                 resources(Instance.of(cib, name).stream().map(Instance::id)),
                 resources(background.stream().filter(each -> !each.isJob()).map(Background::id)),
-                background.stream().filter(Background::isJob).map(each -> job(each.id())).toList());
+                background.stream().filter(Background::isJob).map(each -> job(each.id())).toList(),
+                releases(name));
+    }
+
+    private List<ReleaseStatus> releases(String name) {
+        List<ReleaseStatus> all = new ArrayList<>();
+        for (History.Release it : history.of(name)) {
+            String author = it.origin().map(Origin::author).orElse("");
+            String commit = it.origin().map(Origin::commit).orElse("");
+            all.add(
+                    new ReleaseStatus(
+                            it.number(), it.timeMs(), Revision.withoutFile(author), commit, ""));
+        }
+        long oldestMs = all.isEmpty() ? 0 : all.getFirst().atMs();
+        for (FailedReleases.Failure it : failures.of(name)) {
+            if (it.timeMs() >= oldestMs) {
+                all.add(
+                        new ReleaseStatus(
+                                0,
+                                it.timeMs(),
+                                Revision.withoutFile(it.author()),
+                                it.commit(),
+                                it.reason()));
+            }
+        }
+        all.sort(Comparator.comparingLong(ReleaseStatus::atMs));
+        return all.reversed();
     }
 
     private List<ResourceStatus> resources(Stream<String> ids) {

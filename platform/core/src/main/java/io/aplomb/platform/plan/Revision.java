@@ -138,4 +138,9 @@ public record Revision(
             values.put(path, yaml.texts(node, path).toString());
         }
     }
+
+    /** Returns an {@link #author} without the name of the file. */
+    public static String withoutFile(String author) {
+        return author.replaceFirst(":[^:]*$", "");
+    }
 }

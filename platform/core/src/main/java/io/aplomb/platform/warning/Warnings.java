@@ -62,7 +62,7 @@ public record Warnings(List<Warning> raised, long reducedSinceMs) {
         // A machine that has been offline for so long may not return.
         PlatformProblem problem = shortfall.get();
         String text =
-                problem.kind() == ProblemKind.NODE_OFFLINE
+                problem.kind() == ProblemKind.MACHINE_OFFLINE
                         ? problem.text() + "; run: aplomb machine replace " + problem.machine()
                         : problem.withCommand();
         return with(REDUNDANCY, "", Optional.of(text));

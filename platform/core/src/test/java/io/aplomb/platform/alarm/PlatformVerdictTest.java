@@ -35,7 +35,7 @@ class PlatformVerdictTest {
     @Test
     void lostMachine_isOneProblem_thatHidesNoOutage() {
         platform.lost.add("b");
-        String machine = "node-offline database-alone volume volume-state instance-stopped";
+        String machine = "machine-offline database-alone volume volume-state instance-stopped";
         assertThat(verdict()).isEqualTo("serving not-redundant; " + machine);
 
         platform.setServers("DOWN");
@@ -213,7 +213,7 @@ class PlatformVerdictTest {
         platform.serverStates.put("a", "UP 1/2");
         assertThat(verdict())
                 .isEqualTo(
-                        "serving not-redundant; node-offline database-alone volume volume-state server-down; servers-failing");
+                        "serving not-redundant; machine-offline database-alone volume volume-state server-down; servers-failing");
     }
 
     @Test

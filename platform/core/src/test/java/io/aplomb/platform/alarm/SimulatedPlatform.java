@@ -134,6 +134,7 @@ final class SimulatedPlatform {
                         List.of(),
                         excluded,
                         entryFaults,
+                        Map.of(),
                         null);
         return new PlatformSnapshot(
                 nowMs,

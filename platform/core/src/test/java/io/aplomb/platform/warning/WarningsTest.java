@@ -23,7 +23,7 @@ class WarningsTest {
     private static final long DAY_MS = 24 * HOUR_MS;
     private static final long GIB = 1L << 30;
     private static final Optional<PlatformProblem> LOST =
-            Optional.of(problem(ProblemKind.NODE_OFFLINE, "n2 is offline"));
+            Optional.of(problem(ProblemKind.MACHINE_OFFLINE, "n2 is offline"));
 
     private static PlatformProblem problem(ProblemKind kind, String text) {
         return new PlatformProblem(

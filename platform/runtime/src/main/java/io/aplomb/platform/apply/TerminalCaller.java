@@ -2,9 +2,7 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.host.rpc.AdminRequest;
 import io.aplomb.host.rpc.Caller;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -25,40 +23,7 @@ record TerminalCaller(
             Map<String, String> files,
             Consumer<String> out,
             Consumer<String> err) {
-        this(
-                request,
-                files,
-                new PrintStream(new Lines(out), true, StandardCharsets.UTF_8),
-                new PrintStream(new Lines(err), true, StandardCharsets.UTF_8));
-    }
-
-    private static final class Lines extends OutputStream {
-        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-        private final Consumer<String> receiver;
-
-        Lines(Consumer<String> receiver) {
-            this.receiver = receiver;
-        }
-
-        @Override
-        public void write(byte[] bytes, int from, int length) {
-            for (int i = from; i < from + length; i++) {
-                write(bytes[i]);
-            }
-        }
-
-        @Override
-        public void write(int next) {
-            if (next != '\n') {
-                line.write(next);
-                return;
-            }
-            String text = line.toString(StandardCharsets.UTF_8);
-            line.reset();
-            if (!text.isBlank()) {
-                receiver.accept(text);
-            }
-        }
+        this(request, files, LineOutput.to(out), LineOutput.to(err));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.aplomb.platform.plan.FailedReleases;
 import io.aplomb.platform.plan.History;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.Origin;
+import io.aplomb.platform.plan.Revision;
 import io.aplomb.platform.plan.RunValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,12 +63,9 @@ record AppCommands(
             case "cancel" -> out.printf("No release command of %s is running.%n", name);
             case "releases" -> releases(cib, name, release(command));
             case "deploy" -> new AppDeploy(cluster, environment, in, out).run(name);
-            case AppSpec.MAINTENANCE -> {
-                try (RunLock _ = cluster.lock("app " + command.name())) {
-                    new AppMaintenance(cluster, out).run(name, command);
-                }
-            }
-            default -> rollOut(command, name);
+            case AppSpec.MAINTENANCE -> new AppMaintenance(cluster, out).run(name, command);
+            case "restart" -> restart(name);
+            default -> rollBack(name, release(command));
         }
         return 0;
     }
@@ -100,18 +98,17 @@ record AppCommands(
                 .toList();
     }
 
-    private void rollOut(Arguments command, String name) throws IOException, InterruptedException {
-        Rollout rollout = new Rollout(cluster, name, out::println);
-        try (RunLock _ = cluster.lock("app " + command.name())) {
-            if (command.name().equals("restart")) {
-                rollout.restart();
-            } else {
-                rollout.rollBack(release(command));
-            }
+    void restart(String name) throws IOException, InterruptedException {
+        try (RunLock _ = cluster.lock("app restart")) {
+            new Rollout(cluster, name, out::println).restart();
         }
-        if (!command.name().equals("restart")) {
-            new OtherSite(cluster, out::println).awaitStandby();
+    }
+
+    void rollBack(String name, Optional<Integer> release) throws IOException, InterruptedException {
+        try (RunLock _ = cluster.lock("app rollback")) {
+            new Rollout(cluster, name, out::println).rollBack(release);
         }
+        new OtherSite(cluster, out::println).awaitStandby();
     }
 
     /**
@@ -168,8 +165,7 @@ record AppCommands(
                                                     Artifact.digestsIn(
                                                             release.resources().toString()))),
                             release.isIn(cib) ? "yes" : "no",
-                            origin.map(known -> known.author().replaceFirst(":[^:]*$", ""))
-                                    .orElse(""),
+                            origin.map(known -> Revision.withoutFile(known.author())).orElse(""),
                             origin.map(Origin::commit).orElse("")));
             if (number.isPresent() && origin.isPresent()) {
                 section = "\n" + origin.get().section(name);
@@ -192,7 +188,7 @@ record AppCommands(
             rows.add(
                     List.of(
                             time(failure.timeMs()),
-                            failure.author().replaceFirst(":[^:]*$", ""),
+                            Revision.withoutFile(failure.author()),
                             failure.commit(),
                             failure.reason()));
         }

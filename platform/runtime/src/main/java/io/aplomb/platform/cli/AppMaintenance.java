@@ -3,6 +3,7 @@ package io.aplomb.platform.cli;
 import io.aplomb.base.command.Arguments;
 import io.aplomb.platform.apply.Cluster;
 import io.aplomb.platform.apply.MaintenanceSwitch;
+import io.aplomb.platform.apply.RunLock;
 import io.aplomb.platform.compile.MaintenancePages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,24 +12,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** The command {@code aplomb app maintenance}. The caller holds the site's lock. */
+/** The command {@code aplomb app maintenance}. */
 record AppMaintenance(Cluster cluster, PrintStream out) {
     private static final String STANDARD_INPUT = "-";
 
-    void run(String application, Arguments command) throws IOException {
-        MaintenanceSwitch maintenance = new MaintenanceSwitch(cluster, application);
+    void run(String application, Arguments command) throws IOException, InterruptedException {
         String state = command.operand(1, "");
         if (state.equals("on")) {
-            maintenance.on(page(command));
-            out.printf("The balancers show the maintenance page of %s.%n", application);
+            on(application, page(command));
         } else if (!state.equals("off")) {
             throw new IOException("'%s' is not valid; write on or off".formatted(state));
         } else if (command.has(AppSpec.PAGE)) {
             throw new IOException("--content has no effect with off; remove it");
         } else {
-            maintenance.off();
-            out.printf("The balancers send requests to %s.%n", application);
+            off(application);
         }
+    }
+
+    void on(String application, byte[] page) throws IOException, InterruptedException {
+        try (RunLock _ = cluster.lock("app maintenance")) {
+            new MaintenanceSwitch(cluster, application).on(page);
+        }
+        out.printf("The balancers show the maintenance page of %s.%n", application);
+    }
+
+    void off(String application) throws IOException, InterruptedException {
+        try (RunLock _ = cluster.lock("app maintenance")) {
+            new MaintenanceSwitch(cluster, application).off();
+        }
+        out.printf("The balancers send requests to %s.%n", application);
     }
 
     /** Returns the page that a command line names, cut one byte after the greatest size. */

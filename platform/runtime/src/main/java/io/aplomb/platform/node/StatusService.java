@@ -15,6 +15,8 @@ import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.Definition;
+import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.MaintenancePages;
 import io.aplomb.platform.entry.EntryReports;
@@ -28,6 +30,7 @@ import io.aplomb.platform.usage.UsageReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +81,7 @@ public final class StatusService implements DaemonService {
                         snapshot,
                         state.cib(),
                         PlatformService.history(state),
+                        JournalStore.read(state, RunValue.FAILED_RELEASES),
                         JobRunner.TYPE.readAll(state),
                         MaintenancePages.in(ApplicationService.balancerFiles(state).values()))
                 .all();
@@ -101,7 +105,18 @@ public final class StatusService implements DaemonService {
                 List.of(),
                 Map.of(),
                 EntryReports.in(state).faults(),
+                addresses(state),
                 lastRebuild(state).orElse(null));
+    }
+
+    private static Map<String, String> addresses(ClusterState state) {
+        Map<String, String> addresses = new HashMap<>();
+        for (String id : List.of(Desired.ADDRESS, Desired.IPV6_ADDRESS)) {
+            Definition.find(state.cib(), id)
+                    .map(it -> it.parameters().get("ip"))
+                    .ifPresent(ip -> addresses.put(id, ip));
+        }
+        return addresses;
     }
 
     private static Optional<ServiceOverview.LastRebuild> lastRebuild(ClusterState state) {

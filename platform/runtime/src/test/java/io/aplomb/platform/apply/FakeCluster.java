@@ -462,6 +462,7 @@ final class FakeCluster implements Cluster {
                 List.of(),
                 Map.of(),
                 Map.of(),
+                Map.of(),
                 null);
     }
 
