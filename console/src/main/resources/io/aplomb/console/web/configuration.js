@@ -47,7 +47,7 @@ function keyOf(document) {
 }
 
 function byName(documents) {
-  return [...Map.groupBy(documents, one => one.name.name)];
+  return [...Map.groupBy(documents.toSorted((a, b) => a.name.machine.localeCompare(b.name.machine, 'en', {numeric: true})), one => one.name.name)];
 }
 
 async function load() {
