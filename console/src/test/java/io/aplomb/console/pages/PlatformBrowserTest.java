@@ -47,6 +47,7 @@ class PlatformBrowserTest {
 
     @BeforeEach
     void start() throws IOException {
+        browser.resize(1280, 900);
         platform.applyFile();
         console = RunningConsole.start(directory.resolve("console"), platform);
     }
