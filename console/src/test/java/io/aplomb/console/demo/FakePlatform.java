@@ -143,7 +143,7 @@ public final class FakePlatform implements Platform {
     }
 
     private static ServiceOverview service() {
-        var instance = new ServiceOverview.ServedInstance("web", "balancer-1", "10.0.0.1:80");
+        var instance = new ServiceOverview.ServedInstance("web", "balancer-1", "10.1.0.11:8080");
         var job =
                 new ServiceOverview.ServedWorker(
                         "shop.job-clean",
