@@ -77,7 +77,7 @@ final class TimelineMessages {
                         event.subject(),
                         event.node(),
                         duration(ms * NS_PER_MS),
-                        event.text());
+                        messages.find("operation." + event.text()).orElse(event.text()));
         String details =
                 switch (event.kind()) {
                     case REQUESTS_LOST, REQUESTS_SAVED -> requestOutcomes(event.measurements());
