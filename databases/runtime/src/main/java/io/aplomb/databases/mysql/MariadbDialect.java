@@ -6,6 +6,7 @@ import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.mysql.LogScanner.Transaction;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.sites.model.Divergence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** MariaDB 10.11 and later. Thread-safe. */
@@ -188,10 +190,7 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         session.execute("STOP SLAVE");
         List<Gtid> applied = appliedGtids(session);
         List<Transaction> pending = new ArrayList<>();
-        LogScanner.scan(
-                data.account().system(),
-                data.logs(Path.of(Instance.RELAY_LOG + ".index")),
-                each -> {
+        scanRelayLog(each -> {
                     if (each.gtid().isAfter(applied)) {
                         pending.add(each);
                     }
@@ -226,7 +225,8 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
 
     /**
      * Returns whether the replica has transactions that it did not replicate. A running applier
-     * logs a transaction shortly before it records it as replicated.
+     * logs a change of the schema shortly before it records it as replicated, and may be killed in
+     * between; the relay log then has that transaction.
      */
     @Override
     public boolean hasErrantTransactions(Session session) throws IOException {
@@ -235,9 +235,24 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
                 session.row(
                         "SELECT @@gtid_binlog_pos AS log, @@gtid_slave_pos AS replicated, @@server_id AS id");
         List<Gtid> replicated = Gtid.parse(row.get("replicated"));
-        return Gtid.parse(row.get("log")).stream()
-                .filter(each -> each.server() == row.number("id") || !applying)
-                .anyMatch(each -> each.isAfter(replicated));
+        List<Gtid> extra = new ArrayList<>(Gtid.parse(row.get("log")));
+        extra.removeIf(each -> !each.isAfter(replicated));
+        if (extra.stream().anyMatch(each -> each.server() == row.number("id"))) {
+            return true;
+        }
+        if (applying || extra.isEmpty()) {
+            return false;
+        }
+        // The server has had another ID before its last start.
+        scanRelayLog(each -> extra.remove(each.gtid()));
+        return !extra.isEmpty();
+    }
+
+    private void scanRelayLog(Consumer<Transaction> consumer) throws IOException {
+        LogScanner.scan(
+                data.account().system(),
+                data.logs(Path.of(Instance.RELAY_LOG + ".index")),
+                consumer);
     }
 
     @Override

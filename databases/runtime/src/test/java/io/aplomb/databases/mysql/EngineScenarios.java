@@ -662,6 +662,8 @@ abstract class EngineScenarios {
         write();
         assertThat(errant.server().observe().toString()).contains("errant");
         assertThatThrownBy(errant.server()::freeze).hasMessageContaining("errant");
+        errant.kill();
+        assertThatThrownBy(errant.server()::freeze).hasMessageContaining("errant");
         follow(errant, false);
         assertThat(lastSaved(errant)).contains("@1=-26");
     }

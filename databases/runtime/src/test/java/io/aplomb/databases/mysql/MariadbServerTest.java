@@ -159,6 +159,30 @@ final class MariadbServerTest extends EngineScenarios {
         }
     }
 
+    /** The server logs a change of the schema first, and records it as replicated afterwards. */
+    @Test
+    void aReplicaThatIsKilledAtTheEndOfASchemaChangeCanBeElected() throws Exception {
+        TestNode replica = replicas().getLast();
+        int clones = replica.clones();
+        try (Session client = primary().client();
+                Session administrator = replica.administrator()) {
+            String before = administrator.text("@@gtid_slave_pos");
+            client.execute("CREATE TABLE app.late (id INT PRIMARY KEY)");
+            String tables =
+                    "SELECT COUNT(*) FROM information_schema.tables WHERE table_name = 'late'";
+            awaitValue(replica, tables, "1");
+            administrator.execute(
+                    "STOP SLAVE", "SET GLOBAL gtid_slave_pos = " + Session.literal(before));
+            replica.kill();
+            replica.server().freeze();
+            assertThat(obstacle(replica)).isEmpty();
+            follow(replica, true);
+            client.execute("DROP TABLE app.late");
+            awaitValue(replica, tables, "0");
+        }
+        assertThat(replica.clones()).isEqualTo(clones);
+    }
+
     /** A power failure leaves the position, and takes the rows that were not synced. */
     @Test
     void aReplicaThatMayHaveLostMyisamRowsIsNotPromotedUntilItIsCloned() throws Exception {
