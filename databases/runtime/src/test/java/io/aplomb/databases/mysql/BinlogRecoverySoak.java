@@ -184,10 +184,10 @@ final class BinlogRecoverySoak {
                 """
                         .formatted(
                                 commands.get(0),
-                                commands.get(1).replace("DATABASE TABLE", "app t"),
+                                commands.get(1).replace("DATABASE", "app -e 'SELECT * FROM t' >rows"),
                                 commands.get(2));
         run(new ProcessBuilder("sh", "-ec", script).directory(directory.toFile()));
-        assertThat(directory.resolve("table.sql")).content().contains("(1)", "(2)");
+        assertThat(Files.readAllLines(directory.resolve("rows"))).contains("1", "2");
     }
 
     private void start(Path directory, Settings engine) throws Exception {

@@ -74,7 +74,7 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
             PlatformCommands.requireDaemon(variables);
             DaemonCluster cluster = new DaemonCluster(variables, err::println);
             return switch (command.name()) {
-                case DUMP -> dump(cluster.databaseAccess(), command);
+                case DUMP -> dump(cluster, command);
                 case IMPORT -> importData(cluster, command);
                 default -> shell(cluster, command, line);
             };
@@ -110,7 +110,6 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
             throws CommandFailure, IOException, InterruptedException {
         List<String> arguments =
                 line.stream().dropWhile(word -> !word.equals("--")).skip(1).toList();
-        long timeMs = RestoreCommand.time(command, AT);
         boolean readOnly = command.has("--read-only") || command.has(AT);
         Login login =
                 login(
@@ -121,6 +120,15 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
         if (!command.has(AT)) {
             return runClient(Client.of(login).shell(readOnly, arguments));
         }
+        try (DatabaseCopy copy = openCopy(cluster, command, login)) {
+            return runClient(Client.of(copy.login(login)).shell(true, arguments));
+        }
+    }
+
+    /** Restores the database of a login at the time that the command names. */
+    private static DatabaseCopy openCopy(DaemonCluster cluster, Arguments command, Login login)
+            throws CommandFailure, IOException, InterruptedException {
+        long timeMs = RestoreCommand.time(command, AT);
         Moment moment = cluster.restores().find(Moment.at(backupJob(cluster, login.set()), timeMs));
         if (moment.timeMs() < timeMs
                 && !command.list(Arguments.CONFIRM).contains(RestorePlan.EARLIER)) {
@@ -128,9 +136,7 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
                     "the backups have nothing between %s and %s\n  to open the earlier time, add: --confirm earlier"
                             .formatted(JobReport.time(moment.timeMs()), JobReport.time(timeMs)));
         }
-        try (DatabaseCopy copy = new DatabaseCopy(cluster.restores(), moment, List.of(login))) {
-            return runClient(Client.of(copy.login(login)).shell(true, arguments));
-        }
+        return new DatabaseCopy(cluster.restores(), moment, List.of(login));
     }
 
     private static String backupJob(DaemonCluster cluster, String set) throws IOException {
@@ -155,14 +161,21 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
         return TerminalRelay.copyOutput(client);
     }
 
-    private int dump(DatabaseAccess access, Arguments command)
+    private int dump(DaemonCluster cluster, Arguments command)
             throws CommandFailure, IOException, InterruptedException {
         DumpFile file = new DumpFile(command.operands().getLast(), err);
         file.check();
-        Login login = login(access, command, 1, DatabaseAccess.Use.READ);
-        SqlClient client = SqlClient.of(login);
-        err.printf("Dumping the database %s from %s.%n", login.database(), login.server().node());
-        file.write(client::dumpTo);
+        Login login = login(cluster.databaseAccess(), command, 1, DatabaseAccess.Use.READ);
+        if (command.has(AT)) {
+            try (DatabaseCopy copy = openCopy(cluster, command, login)) {
+                err.printf("Dumping the database %s from the backups.%n", login.database());
+                file.write(SqlClient.of(copy.login(login))::dumpTo);
+            }
+        } else {
+            SqlClient client = SqlClient.of(login);
+            err.printf("Dumping the database %s from %s.%n", login.database(), login.server().node());
+            file.write(client::dumpTo);
+        }
         return 0;
     }
 

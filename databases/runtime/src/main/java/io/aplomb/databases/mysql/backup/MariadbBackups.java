@@ -197,7 +197,7 @@ public final class MariadbBackups implements BackupEngine {
         return RestoredServer.instructions(
                 new ScratchServer(installation, data),
                 RESTORED_OPTIONS,
-                "mariadb-dump",
+                "mariadb",
                 "mariadb-admin");
     }
 

@@ -213,11 +213,10 @@ public final class MysqlBackups implements BackupEngine {
 
     @Override
     public String makeStandalone(Path data) {
-        // The primary would refuse a dump that sets the GTIDs.
         return RestoredServer.instructions(
                 new ScratchServer(installation, data),
                 restoredOptions(),
-                "mysqldump --set-gtid-purged=OFF",
+                "mysql",
                 "mysqladmin");
     }
 

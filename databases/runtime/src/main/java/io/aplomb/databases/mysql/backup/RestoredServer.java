@@ -61,23 +61,23 @@ final class RestoredServer implements AutoCloseable {
 
     /**
      * Returns the commands with which an administrator starts the same server on a recovered copy,
-     * dumps a table, and stops the server.
+     * queries it, and stops the server.
      *
-     * @param dump the name of the dump program, with the options that the engine needs
+     * @param client the name of the client program
      * @param admin the name of the administration program
      */
     static String instructions(
-            ScratchServer scratch, List<String> engineOptions, String dump, String admin) {
+            ScratchServer scratch, List<String> engineOptions, String client, String admin) {
         List<String> start = command(scratch, engineOptions);
         start.add("--user=" + scratch.installation().account().name());
         String socket = ShellQuoting.quoted("--socket=" + scratch.socket());
         return """
         to start a server without a network, run: %s &
-        to dump a table from it: %s %s DATABASE TABLE >table.sql
+        to query it: %s %s DATABASE
         to stop it: %s %3$s shutdown
-        note: that dump rounds FLOAT values to six digits; to get all, SELECT them with * 1e0\
+        for an exact dump of a database, run instead: aplomb db dump FILE --at TIME\
         """
-                .formatted(ShellQuoting.line(start), dump, socket, admin);
+                .formatted(ShellQuoting.line(start), client, socket, admin);
     }
 
     /** Connects as the administrator, once the server has recovered. */
