@@ -33,7 +33,7 @@ proxy_options='-XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScali
 # The daemon is small rather than fast (docs/reference/performance.md). It does without the optimizing compiler and without
 # a generated class for each kind of system call, and returns freed memory. It maps its cache at a fixed address, which leaves
 # most of its pages unchanged. The store's buffers come in chunks of 128 kB rather than 4 MB. It compiles early, because
-# work that runs once a second would otherwise be interpreted for a long time, at twice the cost.
+# work that runs once a second would otherwise be interpreted for a long time, at twice the cost. Its cipher is OpenSSL's.
 daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40
   -XX:-ShrinkHeapInSteps -XX:NewRatio=5 -XX:CompileThresholdScaling=0.5 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'

@@ -1,6 +1,7 @@
 package io.aplomb.daemon;
 
 import io.aplomb.base.command.Arguments;
+import io.aplomb.cluster.pki.NativeCipher;
 import io.aplomb.daemon.machine.DaemonSettings;
 import io.aplomb.daemon.service.Components;
 import io.aplomb.host.events.EventJournal;
@@ -57,6 +58,7 @@ public final class DaemonRun {
     public int run(Arguments command) {
         InternalErrors.recordUncaught();
         ProcessSignals requests = signals.get();
+        NativeCipher.install();
         Path configuration =
                 Path.of(
                                 command.value(
