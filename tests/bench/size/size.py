@@ -206,29 +206,39 @@ def release():
     def received():
         return int(Run("awk '/eth0/ { print $2 }' /proc/net/dev", "node2").text) / 1e6
 
-    Run(f"{LOAD} create web/bulk {RELEASE_FILES} 1")
-    for name, version in (f"apply of {RELEASE_FILES} new files", "second"), ("apply of one changed file", "third"):
+    def apply(version, machine):
         Path("web/version").write_text(version + "\n")
         before = received()
-        measure(name, "apply")
-        print(f"  node2 has received {received() - before:.1f} MB")
+        seconds = (Run("aplomb apply", machine) if machine == "client" else measure(f"apply ({version})", "apply")).seconds
+        megabytes = received() - before
         require(Run("curl -fsS http://192.0.2.100/version", "client").text == version, "the release is not served")
         begun = time.time()
         wait_for("backup", lambda: "no verified backup yet" not in Run("aplomb backup status state || true").text, 2)
-        print(f"  its backup was verified {time.time() - begun:.0f} s later")
-    through_ssh()
+        print(f"{version}: {seconds:.1f} s; node2 has received {megabytes:.1f} MB; the backup was verified {time.time() - begun:.0f} s later")
+        return seconds
+
+    start_sshd()
+    Run("aplomb plan", "client")
+    base = apply("one small file through ssh", "client")
+    Run(f"{LOAD} create web/bulk {RELEASE_FILES} 1; sync")
+    rsync = Run("for n in 11 12; do rsync -a --rsync-path='sh -c \"rsync \\\"\\$@\\\" && sync -f /srv\" sh' web/ 192.0.2.$n:/srv/rsync/ & "
+                "jobs=\"${jobs:-} $!\"; done; for job in $jobs; do wait $job || exit; done", "client").seconds
+    first = apply(f"{RELEASE_FILES} new files through ssh", "client") - base
+    print(f"  the files add {first:.1f} s: {first / rsync:.1f} times the {rsync:.1f} s of rsync and sync to both servers")
+    print(f"  the files add {apply('one changed file through ssh', 'client') - base:.1f} s")
+    apply("one changed file on a node", "node1")
+    for machine in "node1", "client":
+        for command in "status", "plan":
+            seconds = statistics.median(Run(f"aplomb {command} || true", machine).seconds for _ in range(3))
+            print(f"{command} on {machine}: {seconds:.2f} s")
 
 
-def through_ssh():
-    """The client is the laptop. The first run sends all files."""
+def start_sshd():
+    """The client is the laptop."""
     Run("ssh-keygen -q -t ed25519 -N '' -f key; mkdir -p /etc/ssh/ssh_config.d; "
         "printf 'IdentityFile %s/key\\nStrictHostKeyChecking no\\nUserKnownHostsFile /dev/null\\nLogLevel ERROR\\n' $PWD >/etc/ssh/ssh_config.d/lab.conf", "client")
     for machine in "node1", "node2", "node3":
         Run("mkdir -p /run/sshd; /usr/sbin/sshd -f /dev/null -h $PWD/key -o AuthorizedKeysFile=$PWD/key.pub -o StrictModes=no", machine)
-    Run("aplomb plan", "client")
-    Path("web/version").write_text("fourth\n")
-    print(f"apply of one changed file, through ssh: {Run('aplomb apply', 'client').seconds:.1f} s")
-    require(Run("curl -fsS http://192.0.2.100/version", "client").text == "fourth", "the release is not served")
 
 
 def dependencies():

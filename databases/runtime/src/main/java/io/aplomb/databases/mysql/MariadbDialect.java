@@ -191,10 +191,10 @@ record MariadbDialect(Installation installation, DataDirectory data) implements 
         List<Gtid> applied = appliedGtids(session);
         List<Transaction> pending = new ArrayList<>();
         scanRelayLog(each -> {
-                    if (each.gtid().isAfter(applied)) {
-                        pending.add(each);
-                    }
-                });
+            if (each.gtid().isAfter(applied)) {
+                pending.add(each);
+            }
+        });
         if (!pending.isEmpty()) {
             Transaction first = pending.getFirst();
             // The applier starts only if a primary is named, although it does not connect to it.

@@ -184,7 +184,8 @@ final class BinlogRecoverySoak {
                 """
                         .formatted(
                                 commands.get(0),
-                                commands.get(1).replace("DATABASE", "app -e 'SELECT * FROM t' >rows"),
+                                commands.get(1)
+                                        .replace("DATABASE", "app -e 'SELECT * FROM t' >rows"),
                                 commands.get(2));
         run(new ProcessBuilder("sh", "-ec", script).directory(directory.toFile()));
         assertThat(Files.readAllLines(directory.resolve("rows"))).contains("1", "2");

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Daemon side of one admin connection. It answers any number of calls. A command line or an
- * interactive call, which can use the client's streams and terminal, ends the connection.
+ * Daemon side of one admin connection. It answers any number of calls. A command line, an
+ * interactive call or a stream ends the connection.
  */
 final class AdminCall {
     private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
@@ -77,6 +77,10 @@ final class AdminCall {
                 frame = Frame.read(in)) {
             if (frame.kind() != Frame.Kind.CALL) {
                 runCommand(frame, in);
+                return;
+            }
+            if (operations.isStream(frame)) {
+                operations.serveStream(frame, in, toCaller);
                 return;
             }
             if (operations.isInteractive(frame)) {

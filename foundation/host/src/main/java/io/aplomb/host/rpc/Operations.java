@@ -2,9 +2,12 @@ package io.aplomb.host.rpc;
 
 import io.aplomb.host.rpc.CallFailedException.Code;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +21,8 @@ public final class Operations {
 
     private final Map<String, InteractiveHandler<String, String>> interactive =
             new ConcurrentHashMap<>();
+
+    private final Map<String, StreamHandler<String>> streams = new ConcurrentHashMap<>();
 
     /** The implementation of an operation. */
     public interface Handler<Q, R> {
@@ -40,6 +45,12 @@ public final class Operations {
     public interface InteractiveHandler<Q, R> {
         /** Like {@link Handler#handle}. Its thread is interrupted if the client disconnects. */
         R handle(Q request, Caller caller) throws IOException, InterruptedException;
+    }
+
+    /** The server's side of an {@link AdminStream}. */
+    public interface StreamHandler<Q> {
+        /** Serves the stream, which is closed afterwards. */
+        void serve(Q request, InputStream in, OutputStream out) throws IOException;
     }
 
     private interface Work<R> {
@@ -79,6 +90,17 @@ public final class Operations {
                 operation.name(),
                 (json, caller) ->
                         Json.write(handler.handle(Json.read(json, operation.request()), caller)));
+        return this;
+    }
+
+    /**
+     * Adds a handler of streams, and returns this object. Only an {@link AdminServer} serves it.
+     */
+    public <Q> Operations onStream(
+            Operation<Q, Operation.Empty> operation, StreamHandler<Q> handler) {
+        streams.put(
+                operation.name(),
+                (json, in, out) -> handler.serve(Json.read(json, operation.request()), in, out));
         return this;
     }
 
@@ -124,11 +146,28 @@ public final class Operations {
     }
 
     boolean isInteractive(Frame frame) {
+        return isAmong(frame, interactive.keySet());
+    }
+
+    boolean isStream(Frame frame) {
+        return isAmong(frame, streams.keySet());
+    }
+
+    private static boolean isAmong(Frame frame, Set<String> names) {
         try {
-            return !interactive.isEmpty() && interactive.containsKey(frame.call().operation());
+            return !names.isEmpty() && names.contains(frame.call().operation());
         } catch (IOException _) {
             return false; // answer() reports the invalid frame
         }
+    }
+
+    /**
+     * Accepts the call in a frame that {@link #isStream}, and serves the rest of its connection.
+     */
+    void serveStream(Frame frame, InputStream in, OutputStream out) throws IOException {
+        Call call = frame.call();
+        Frame.of(Frame.Kind.RESULT, Json.write(Operation.EMPTY)).write(out);
+        Objects.requireNonNull(streams.get(call.operation())).serve(call.json(), in, out);
     }
 
     /** Like {@link #answer}, for a frame that {@link #isInteractive}. */

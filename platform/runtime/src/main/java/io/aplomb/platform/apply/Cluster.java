@@ -3,8 +3,10 @@ package io.aplomb.platform.apply;
 import io.aplomb.api.platform.Action;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.databases.admin.DatabaseAdmin;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.node.MachineClient;
 import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.release.Archive;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.RestoreAdmin;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +56,10 @@ public interface Cluster extends CommandSession {
 
     /** Returns the client of a machine's service. */
     MachineClient machine(String name);
+
+    /** Copies a file or directory to a machine, where it appears completely or not at all. */
+    void upload(String machine, Archive archive, Artifact artifact, Consumer<String> progress)
+            throws IOException, InterruptedException;
 
     /** Returns the client of the local machine's service. */
     MachineClient local();

@@ -17,9 +17,12 @@ import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminClient;
 import io.aplomb.host.rpc.AdminRequest;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.node.MachineClient;
+import io.aplomb.platform.node.Upload;
 import io.aplomb.platform.plan.ClusterChange;
+import io.aplomb.platform.release.Archive;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.sites.node.SiteAdminClient;
 import io.aplomb.storage.backup.node.BackupAdmin;
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster behind a daemon's admin socket. Thread-safe. */
 public final class DaemonCluster implements Cluster {
-    /** Every upload passes through the local daemon, and takes some megabytes of its heap. */
+    /** Every upload passes through the local daemon, which encrypts it. */
     private static final int CONCURRENT_STEPS = 4;
 
     private final Path socket;
@@ -97,6 +100,12 @@ public final class DaemonCluster implements Cluster {
     @Override
     public MachineClient machine(String name) {
         return new MachineClient(platform.daemons(), name, holder());
+    }
+
+    @Override
+    public void upload(String machine, Archive archive, Artifact artifact, Consumer<String> lines)
+            throws IOException, InterruptedException {
+        new Upload(socket, machine(machine), artifact, lines).run(archive);
     }
 
     @Override

@@ -290,7 +290,7 @@ public record Selection(
             }
         }
         return artifact.isForBackup()
-                ? source.bundle()
+                ? source.archive(artifact)
                 : new ApplicationChange(cluster, "", _ -> {}).unpacked(artifact);
     }
 }

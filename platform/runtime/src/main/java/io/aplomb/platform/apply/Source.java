@@ -295,8 +295,25 @@ public record Source(
     @Override
     public Archive archive(Artifact artifact) throws IOException {
         return artifact.isForBackup()
-                ? bundle()
+                ? bundleWithCopies()
                 : Archive.of(files(artifact.source()), artifact.reader());
+    }
+
+    /** The bundle shares no file with an application that runs as root, which could change it. */
+    private Archive bundleWithCopies() throws IOException {
+        Map<String, String> copies = new HashMap<>();
+        for (Platform site : contents().sites()) {
+            for (Application application : site.applications()) {
+                for (String name : application.program().localPaths()) {
+                    if (!application.account().name().equals(Account.ROOT.name())) {
+                        copies.put(
+                                key(name), artifact(name, application.account().name()).digest());
+                    }
+                }
+            }
+        }
+        Archive bundle = bundle();
+        return new Archive(bundle.manifest(), bundle.trees(), copies);
     }
 
     /** Returns the file and its local files, for a command on another machine or for a backup. */

@@ -100,8 +100,8 @@ record StepRunner(
                     cluster.volumes().requireCompleteWithout(SharedFiles.VOLUME, it.machine());
             case Step.CreateAccount it -> cluster.machine(it.machine()).createAccount(it.account());
             case Step.Upload it ->
-                    cluster.machine(it.machine())
-                            .upload(archives.archive(it.artifact()), it.artifact(), progress);
+                    cluster.upload(
+                            it.machine(), archives.archive(it.artifact()), it.artifact(), progress);
             case Step.Adopt it ->
                     cluster.local().record(journal -> journal.with(it.operation(), true));
             case Step.InstallCertificate it ->

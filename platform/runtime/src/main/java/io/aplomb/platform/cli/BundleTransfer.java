@@ -60,7 +60,10 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
         }
         Base base = examine(copy, whole.sizeBytes());
         try {
-            assemble(bundle.changesFrom(base.entries().toArray()), copy, base.blocks().toArray());
+            assemble(
+                    bundle.changesFrom(base.entries().toArray(), List.of()),
+                    copy,
+                    base.blocks().toArray());
         } catch (IOException failed) {
             if (base.blocks().length() == 0) {
                 throw failed;

@@ -173,7 +173,8 @@ public record DataCommands(Map<String, String> environment, PrintStream out, Pri
             }
         } else {
             SqlClient client = SqlClient.of(login);
-            err.printf("Dumping the database %s from %s.%n", login.database(), login.server().node());
+            err.printf(
+                    "Dumping the database %s from %s.%n", login.database(), login.server().node());
             file.write(client::dumpTo);
         }
         return 0;

@@ -47,7 +47,7 @@ public final class ApplicationService implements DaemonService {
     public void addHandlers(Operations operations, DaemonContext daemon) {
         JournalStore store = new JournalStore(daemon.state(), daemon.node());
         SecretSource secrets = name -> new SecretStore(store.node(), daemon.state()).value(name);
-        Releases releases = new Releases(Path.of(Artifact.RELEASES));
+        Releases releases = Releases.local();
         Tasks tasks =
                 new Tasks(
                         AgentPaths.of("", daemon.state()),

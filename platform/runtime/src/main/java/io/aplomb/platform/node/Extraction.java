@@ -1,14 +1,17 @@
 package io.aplomb.platform.node;
 
 import io.aplomb.base.hash.Digest;
+import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.release.Archive;
 import io.aplomb.platform.release.Manifest;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -17,10 +20,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -30,6 +35,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * The unpacking of one {@link Archive} into an empty, private directory. The files stay root's,
@@ -40,6 +50,22 @@ public final class Extraction {
     /** Each flush waits for the disk, so for more files the whole file system is flushed once. */
     private static final int MAX_SINGLE_FLUSHES = 2_000;
 
+    /** Concurrent flushes share the commits of the file system's journal. */
+    private static final int FLUSHING_THREADS = 16;
+
+    /** The space that a copy leaves for the logs and the cluster's state. */
+    private static final long RESERVED_BYTES = 128 << 20;
+
+    /** The free space is checked for this much at a time. */
+    private static final long ALLOWANCE_BYTES = 16 << 20;
+
+    private static final Set<PosixFilePermission> OF_FILE =
+            PosixFilePermissions.fromString("rw-r--r--");
+    private static final Set<PosixFilePermission> OF_PROGRAM =
+            PosixFilePermissions.fromString("rwxr-xr-x");
+
+    private final byte[] buffer = new byte[Archive.BUFFER_BYTES];
+    private final MessageDigest fileHash = Digest.SHA_256.create();
     private final Release target;
     private final Optional<Release> base;
     private final Set<Path> directories = new HashSet<>();
@@ -48,6 +74,9 @@ public final class Extraction {
 
     /** The number of the entries of the base's manifest that have been read. */
     private int baseEntries;
+
+    /** The bytes that may be written before the free space is checked again. */
+    private long allowanceBytes = ALLOWANCE_BYTES;
 
     /** An unpacked release, which root alone controls, and the file of its manifest. */
     public record Release(Path directory, Path manifest) {
@@ -82,7 +111,8 @@ public final class Extraction {
      * edited.
      */
     public Optional<String> run(InputStream archive) throws IOException {
-        DataInputStream in = new DataInputStream(archive);
+        DataInputStream in =
+                new DataInputStream(new BufferedInputStream(archive, Archive.BUFFER_BYTES));
         String name = in.readUTF();
         boolean certificate = name.equals(Artifact.DATA_PLANE);
         SystemAccount reader =
@@ -103,6 +133,11 @@ public final class Extraction {
             for (int code = in.read(); code >= 0; code = in.read()) {
                 if (code == Archive.DIGEST) {
                     expected = Optional.of(in.readUTF());
+                    break;
+                } else if (code == Archive.COPY) {
+                    if (!copy(in.readUTF(), in.readUTF(), manifest)) {
+                        return Optional.empty();
+                    }
                 } else if (code != Archive.KEPT) {
                     extract(Manifest.Kind.of(code), in).write(manifest);
                 } else if (!keep(in.readInt(), in.readInt(), earlier, manifest)) {
@@ -112,7 +147,8 @@ public final class Extraction {
         }
         if (reader.switched()) {
             Files.setAttribute(target.directory(), "unix:gid", reader.gid());
-            permit(target.directory(), "rwxr-x---");
+            Files.setPosixFilePermissions(
+                    target.directory(), PosixFilePermissions.fromString("rwxr-x---"));
         }
         String digest = Manifest.text(hash);
         return expected.orElse(digest).equals(digest) ? Optional.of(digest) : Optional.empty();
@@ -140,18 +176,36 @@ public final class Extraction {
         }
         Path path = place(name);
         long sizeBytes = in.readLong();
-        MessageDigest hash = Digest.SHA_256.create();
+        allowanceBytes -= sizeBytes;
+        if (allowanceBytes < 0) {
+            requireSpace(target.directory().resolveSibling("."), sizeBytes);
+            allowanceBytes = ALLOWANCE_BYTES;
+        }
         try (OutputStream out =
                 new DigestOutputStream(
-                        Files.newOutputStream(path, StandardOpenOption.CREATE_NEW), hash)) {
-            Archive.copy(in, out, sizeBytes);
+                        Files.newOutputStream(path, StandardOpenOption.CREATE_NEW), fileHash)) {
+            Archive.copy(in, out, sizeBytes, buffer);
         }
-        permit(path, kind == Manifest.Kind.FILE ? "rw-r--r--" : "rwxr-xr-x");
+        Files.setPosixFilePermissions(path, kind == Manifest.Kind.FILE ? OF_FILE : OF_PROGRAM);
         if (certificateOwner.isPresent()) {
             LocalSystem.excludeSharedGroup(path, certificateOwner.get());
         }
         flushLater(path);
-        return new Manifest.Entry(kind, name, sizeBytes, HexFormat.of().formatHex(hash.digest()));
+        return new Manifest.Entry(
+                kind, name, sizeBytes, HexFormat.of().formatHex(fileHash.digest()));
+    }
+
+    /** Fails unless a directory's file system has room for so many bytes, beside its reserve. */
+    static void requireSpace(Path directory, long sizeBytes) throws IOException {
+        long freeBytes = directory.toFile().getUsableSpace();
+        if (freeBytes < sizeBytes + RESERVED_BYTES) {
+            throw new IOException(
+                    "%s has %s free, and %s are needed"
+                            .formatted(
+                                    directory.normalize(),
+                                    Amounts.size(freeBytes),
+                                    Amounts.size(sizeBytes + RESERVED_BYTES)));
+        }
     }
 
     /** Creates a directory or a symbolic link. */
@@ -160,7 +214,7 @@ public final class Extraction {
         if (entry.kind() == Manifest.Kind.LINK) {
             Files.createSymbolicLink(path, Path.of(entry.value()));
         } else {
-            directories.add(permit(Files.createDirectory(path), "rwxr-xr-x"));
+            directories.add(Files.setPosixFilePermissions(Files.createDirectory(path), OF_PROGRAM));
             flushLater(path);
         }
         return entry;
@@ -185,14 +239,17 @@ public final class Extraction {
         }
         FileTime written = Files.getLastModifiedTime(base.get().manifest());
         for (; baseEntries < first + count; baseEntries++) {
-            Manifest.Entry entry = Manifest.Entry.read(earlier);
+            Manifest.Entry entry;
+            try {
+                entry = Manifest.Entry.read(earlier);
+            } catch (EOFException _) {
+                return false;
+            }
             if (entry == null) {
                 return false;
             } else if (baseEntries < first) {
                 continue;
-            } else if (!entry.kind().hasContents()) {
-                create(entry);
-            } else if (!link(entry, base.get().directory().resolve(entry.path()), written)) {
+            } else if (!repeat(entry, base.get().directory().resolve(entry.path()), written)) {
                 return false;
             }
             entry.write(manifest);
@@ -200,7 +257,36 @@ public final class Extraction {
         return true;
     }
 
-    private boolean link(Manifest.Entry entry, Path existing, FileTime written) throws IOException {
+    /** Like {@link #keep}, for all entries of a release that lies beside the target. */
+    private boolean copy(String directory, String digest, DataOutputStream manifest)
+            throws IOException {
+        Path source = target.directory().resolveSibling(Path.of(digest).getFileName());
+        Path list = Path.of(source + ".manifest");
+        try (DataInputStream in = Manifest.open(list)) {
+            FileTime written = Files.getLastModifiedTime(list);
+            in.readUTF();
+            for (Manifest.Entry entry = Manifest.Entry.read(in);
+                    entry != null;
+                    entry = Manifest.Entry.read(in)) {
+                Manifest.Entry moved = entry.at(directory + "/" + entry.path());
+                if (!repeat(moved, source.resolve(entry.path()), written)) {
+                    return false;
+                }
+                moved.write(manifest);
+            }
+            return true;
+        } catch (NoSuchFileException | EOFException _) {
+            return false;
+        }
+    }
+
+    /** Creates an entry, with the contents of a file that has not changed since a time. */
+    private boolean repeat(Manifest.Entry entry, Path existing, FileTime written)
+            throws IOException {
+        if (!entry.kind().hasContents()) {
+            create(entry);
+            return true;
+        }
         Path path = place(entry.path());
         try {
             BasicFileAttributes attributes =
@@ -219,10 +305,6 @@ public final class Extraction {
         }
     }
 
-    private static Path permit(Path path, String permissions) throws IOException {
-        return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
-    }
-
     private void flushLater(Path path) {
         if (unflushed.size() <= MAX_SINGLE_FLUSHES) {
             unflushed.add(path);
@@ -235,10 +317,21 @@ public final class Extraction {
             SystemPrograms.run("sync", "-f", target.directory().toString());
             return;
         }
-        for (Path file : unflushed) {
-            try (FileChannel channel = FileChannel.open(file)) {
-                channel.force(true);
+        try (ExecutorService threads = Executors.newFixedThreadPool(FLUSHING_THREADS)) {
+            List<Callable<Path>> flushes = new ArrayList<>();
+            unflushed.forEach(file -> flushes.add(() -> force(file)));
+            for (Future<Path> each : threads.invokeAll(flushes)) {
+                each.get();
             }
+        } catch (ExecutionException failed) {
+            throw new IOException(failed.getCause().getMessage(), failed);
+        }
+    }
+
+    private static Path force(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file)) {
+            channel.force(true);
+            return file;
         }
     }
 }

@@ -10,9 +10,7 @@ import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.time.SystemClock;
 import io.aplomb.platform.alarm.Alarm;
-import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.compile.Requirement;
 import io.aplomb.platform.drill.Report;
@@ -23,7 +21,6 @@ import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.JournalCodec;
 import io.aplomb.platform.plan.LockHolder;
 import io.aplomb.platform.plan.RunValue;
-import io.aplomb.platform.release.Archive;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -33,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -71,17 +67,6 @@ public record MachineClient(Transport transport, String machine, String holder) 
             new Operation<>("platform.untested", Empty.class, String[].class);
     static final Operation<Empty, String> SYSTEM =
             new Operation<>("platform.system", Empty.class, String.class);
-    static final Operation<Chunk, Empty> APPEND = Operation.of("platform.append", Chunk.class);
-    static final Operation<UploadStart, Bytes> BEGIN_UPLOAD =
-            new Operation<>("platform.begin-upload", UploadStart.class, Bytes.class);
-    static final Operation<BaseRange, Empty> APPEND_RANGE =
-            Operation.of("platform.append-range", BaseRange.class);
-    static final Operation<UploadEnd, Empty> END_UPLOAD =
-            Operation.of("platform.end-upload", UploadEnd.class);
-    static final Operation<String, Unpacking.Status> UNPACKING =
-            new Operation<>("platform.unpacking", String.class, Unpacking.Status.class);
-    static final Operation<String, Bytes> LAST_RELEASE =
-            new Operation<>("platform.last-release", String.class, Bytes.class);
     static final Operation<String[], Empty> PRUNE = Operation.of("platform.prune", String[].class);
     static final Operation<NewAccount, Empty> ACCOUNT =
             Operation.of("platform.account", NewAccount.class);
@@ -172,14 +157,6 @@ public record MachineClient(Transport transport, String machine, String holder) 
             }
         }
     }
-
-    record Chunk(String digest, long offset, Bytes content) {}
-
-    record UploadStart(String digest, String series, long sizeBytes) {}
-
-    record BaseRange(String digest, String series, long offset, long lengthBytes) {}
-
-    record UploadEnd(String digest, String series, Bytes index) {}
 
     record NewAccount(String name, int id, boolean hasRange) {}
 
@@ -318,12 +295,6 @@ public record MachineClient(Transport transport, String machine, String holder) 
     /** Returns the lines of os-release(5) that name the operating system and its release. */
     public String system() throws IOException {
         return transport.call(machine, SYSTEM, EMPTY);
-    }
-
-    /** Copies a file or directory to the machine, where it appears completely or not at all. */
-    public void upload(Archive archive, Artifact artifact, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        new Upload(this, artifact, SystemClock::nowMs).run(archive, progress);
     }
 
     /** Removes the copies other than those with the digests. */

@@ -3,7 +3,9 @@ package io.aplomb.platform.node;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.ForcedStop;
+import io.aplomb.cluster.cli.command.ClusterPrograms;
 import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.daemon.capability.DaemonContext;
 import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.doctor.facts.FileCheck;
@@ -12,7 +14,6 @@ import io.aplomb.host.events.EventHistory;
 import io.aplomb.host.process.TestedVersions;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.linux.TcpTable;
-import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.drill.Report;
 import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.History;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The service that answers a {@link MachineClient}. Thread-safe. */
@@ -30,7 +32,7 @@ public final class PlatformService implements DaemonService {
     public void addHandlers(Operations operations, DaemonContext daemon) {
         Path state = daemon.state();
         JournalStore journal = new JournalStore(state, daemon.node());
-        Releases releases = new Releases(Path.of(Artifact.RELEASES));
+        Releases releases = Releases.local();
         operations
                 .on(MachineClient.STATE, _ -> journal.state())
                 .on(MachineClient.READ, journal::read)
@@ -46,6 +48,7 @@ public final class PlatformService implements DaemonService {
                 .on(
                         MachineClient.SIGNS,
                         signs -> LocalSystem.present(List.of(signs)).toArray(String[]::new))
+                .on(Releases.BASE, releases::base)
                 .onVoid(MachineClient.PRUNE, kept -> releases.prune(Set.copyOf(List.of(kept))))
                 .onVoid(
                         MachineClient.ACCOUNT,
@@ -59,7 +62,6 @@ public final class PlatformService implements DaemonService {
                 .on(MachineClient.CHECK_ADDRESS, PlatformService::checkAddress)
                 .on(MachineClient.CONNECTIONS, TcpTable::connections)
                 .on(MachineClient.SESSIONS, PlatformService::sessions);
-        releases.addUploadHandlers(operations);
         new AlertRequests(journal).addTo(operations);
         addDrillHandlers(operations, journal);
     }
@@ -98,7 +100,23 @@ public final class PlatformService implements DaemonService {
 
     @Override
     public Map<String, MachineStreams.Service> streams() {
-        return Map.of(ReleaseTransfer.SEND.name(), ReleaseTransfer::serve);
+        return ReleaseTransfer.services(Releases.local());
+    }
+
+    @Override
+    public void addAdminHandlers(Operations admin, ClusterPrograms programs, DaemonContext daemon) {
+        admin.onStream(
+                ReleaseTransfer.UPLOAD,
+                (offer, in, out) -> {
+                    if (daemon.node()
+                            .get()
+                            .map(ClusterNode::self)
+                            .equals(Optional.of(offer.machine()))) {
+                        new Reception(Releases.local()).serve(offer, in, out);
+                    } else {
+                        new ReleaseTransfer(daemon.streams()).relay(offer, in, out);
+                    }
+                });
     }
 
     /** Returns the work that a state has for the machines that have been offline. */

@@ -3,38 +3,32 @@ package io.aplomb.platform.node;
 import io.aplomb.base.BundledText;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.Digest;
-import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
-import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.Operation;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.release.Archive;
-import io.aplomb.platform.release.Delta;
 import io.aplomb.platform.release.FileList;
 import io.aplomb.platform.release.HashCache;
 import io.aplomb.platform.release.Manifest;
 import io.aplomb.platform.release.Sealing;
 import io.aplomb.platform.release.SourceTree;
-import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestOutputStream;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,9 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,40 +50,46 @@ import org.slf4j.LoggerFactory;
 /**
  * The directory in which a machine keeps the copies of applications, by digest. Thread-safe.
  *
- * <p>A <em>series</em> is the successive versions of one local path. Its last archive stays as the
- * base of the next {@link Delta}, in the file {@code DIGEST.SERIES}, with its index in {@code
- * DIGEST.SERIES.index}. The next release links its unchanged files to that release, whose {@link
- * Manifest} is {@code DIGEST.manifest}.
+ * <p>A <em>series</em> is the successive versions of one local path. The empty file {@code
+ * DIGEST.SERIES} marks its last release, to which the next one links its unchanged files. The
+ * {@link Manifest} of a release is {@code DIGEST.manifest}.
  */
 public final class Releases {
+
+    static final Operation<BaseQuery, Base> BASE =
+            new Operation<>("platform.release-base", BaseQuery.class, Base.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(Releases.class);
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{16}");
 
     private static final int DELETE_LIMIT_S = 120;
 
-    /**
-     * The name of a release, of its manifest, of a base or of an index. The group is the digest.
-     */
+    /** The name of a release, of its manifest or of a series' mark. The group is the digest. */
     private static final Pattern COMPLETE =
-            Pattern.compile("(%1$s)(?:\\.manifest|\\.%1$s(?:\\.index)?)?".formatted(DIGEST));
-
-    /** The space that a copy leaves for the logs and the cluster's state. */
-    private static final long RESERVED_BYTES = 128 << 20;
+            Pattern.compile("(%1$s)(?:\\.manifest|\\.%1$s)?".formatted(DIGEST));
 
     private static final String REMOVED = ".removed";
 
-    private static final int RECEIVED_CHUNK_BYTES = 64 << 10;
+    private static final String PARTIAL = ".partial-";
+    private static final Releases LOCAL = new Releases(Path.of(Artifact.RELEASES));
 
     private final Path root;
-
-    /** By digest, until the next {@link #prune}. */
-    private final Map<String, Unpacking> unpackings = new ConcurrentHashMap<>();
 
     /** Runs the removal of what {@link #prune} has renamed. */
     private final Executor removals;
 
     private final Object removing = new Object();
+
+    /** The question before an {@link Upload}, with the digests of its {@link Archive#copies}. */
+    record BaseQuery(String series, List<String> copies) {}
+
+    /**
+     * What an upload can refer to.
+     *
+     * @param index that of the last release of the series
+     * @param copies those that this machine has
+     */
+    record Base(Bytes index, List<String> copies) {}
 
     Releases(Path root) {
         this(root, Thread::startVirtualThread);
@@ -100,9 +100,13 @@ public final class Releases {
         this.removals = removals;
     }
 
+    static Releases local() {
+        return LOCAL;
+    }
+
     /** Returns this machine's release of a digest, which need not exist. */
     public static Extraction.Release local(String digest) throws IOException {
-        return new Releases(Path.of(Artifact.RELEASES)).release(digest);
+        return LOCAL.release(digest);
     }
 
     private Extraction.Release release(String digest) throws IOException {
@@ -111,7 +115,7 @@ public final class Releases {
 
     /** Returns the release from which the next one of a series takes its unchanged files. */
     private Optional<Extraction.Release> last(String series) throws IOException {
-        Optional<Path> base = base(series);
+        Optional<Path> base = mark(series);
         return base.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -127,39 +131,19 @@ public final class Releases {
         return root.resolve(digest + suffix);
     }
 
-    /** Adds the requests of an {@link Upload}. */
-    void addUploadHandlers(Operations operations) {
-        operations
-                .on(MachineClient.BEGIN_UPLOAD, this::begin)
-                .onVoid(
-                        MachineClient.APPEND,
-                        chunk -> append(chunk.digest(), chunk.offset(), chunk.content().toArray()))
-                .onVoid(MachineClient.APPEND_RANGE, this::appendRange)
-                .onVoid(MachineClient.END_UPLOAD, this::end)
-                .on(MachineClient.UNPACKING, this::status)
-                .on(
-                        MachineClient.LAST_RELEASE,
-                        series ->
-                                last(series)
-                                        .map(release -> Bytes.of(release.index()))
-                                        .orElse(Bytes.EMPTY));
-    }
-
-    /** Begins an archive if there is room for it and its files, and returns the base's index. */
-    private synchronized Bytes begin(MachineClient.UploadStart upload) throws IOException {
-        append(upload.digest(), 0, new byte[0]);
-        long freeBytes = root.toFile().getUsableSpace();
-        long neededBytes = 2 * upload.sizeBytes() + RESERVED_BYTES;
-        if (freeBytes < neededBytes) {
-            throw new IOException(
-                    "%s has %s free, and %s are needed"
-                            .formatted(root, Amounts.size(freeBytes), Amounts.size(neededBytes)));
+    Base base(BaseQuery query) throws IOException {
+        List<String> held = new ArrayList<>();
+        for (String digest : query.copies()) {
+            if (Files.isDirectory(path(digest, "")) && Files.exists(path(digest, ".manifest"))) {
+                held.add(digest);
+            }
         }
-        Optional<Path> index = base(upload.series()).map(Releases::index).filter(Files::exists);
-        return index.isEmpty() ? Bytes.EMPTY : Bytes.of(Files.readAllBytes(index.get()));
+        return new Base(
+                last(query.series()).map(release -> Bytes.of(release.index())).orElse(Bytes.EMPTY),
+                held);
     }
 
-    private Optional<Path> base(String series) throws IOException {
+    private Optional<Path> mark(String series) throws IOException {
         if (!DIGEST.matcher(series).matches()) {
             throw new IOException("'%s' is not a series".formatted(series));
         }
@@ -171,84 +155,23 @@ public final class Releases {
         }
     }
 
-    private static Path index(Path base) {
-        return Path.of(base + ".index");
-    }
-
-    /**
-     * Adds a part of the base. If a power failure has shortened the base, {@link #end} finds out.
-     */
-    private synchronized void appendRange(MachineClient.BaseRange range) throws IOException {
-        Path base =
-                base(range.series())
-                        .orElseThrow(() -> new IOException("the earlier copy has been removed"));
-        try (FileChannel in = FileChannel.open(base);
-                RandomAccessFile out =
-                        new RandomAccessFile(path(range.digest(), ".archive").toFile(), "rw")) {
-            long start = out.length();
-            in.transferTo(range.offset(), range.lengthBytes(), out.getChannel().position(start));
-            out.setLength(start + range.lengthBytes());
-        }
-    }
-
-    /** Starts to unpack a complete archive, which then becomes the base. */
-    private synchronized void end(MachineClient.UploadEnd upload) throws IOException {
-        stopUnpacking(upload.digest());
-        Optional<Extraction.Release> last = last(upload.series());
-        Optional<Path> former = base(upload.series());
-        if (former.isPresent()) {
-            delete(index(former.get()));
-            delete(former.get());
-        }
-        unpackings.put(upload.digest(), new Unpacking(input -> unpackAsBase(upload, last, input)));
-    }
-
-    private Unpacking.Status status(String digest) throws IOException, InterruptedException {
-        Unpacking unpacking = unpackings.get(digest);
-        if (unpacking == null) {
-            throw new IOException("the copy was interrupted; repeat the command");
-        }
-        return unpacking.status();
-    }
-
-    private void stopUnpacking(String digest) throws IOException {
-        Unpacking unpacking = unpackings.get(digest);
-        if (unpacking != null) {
-            unpacking.stop();
-            unpackings.remove(digest);
-        }
-    }
-
-    private boolean unpackAsBase(
-            MachineClient.UploadEnd upload,
-            Optional<Extraction.Release> last,
-            Unpacking.Input input)
+    /** Unpacks an upload as the last of its series, or returns false if its digest is wrong. */
+    boolean store(ReleaseTransfer.Offer offer, InputStream in)
             throws IOException, InterruptedException {
-        Path archive = path(upload.digest(), ".archive");
-        try {
-            if (!extract(upload.digest(), last, input)) {
-                return false;
-            }
-            Path base = Files.move(archive, path(upload.digest(), "." + upload.series()));
-            AtomicFile.write(index(base), upload.index().toArray(), AtomicFile.Mode.PRIVATE);
-            return true;
-        } finally {
-            delete(archive);
-        }
-    }
-
-    /** Adds bytes to an archive. The offset 0 begins it again. */
-    synchronized void append(String digest, long offset, byte[] bytes) throws IOException {
-        Path archive = path(digest, ".archive");
+        Optional<Extraction.Release> last = last(offer.series());
         LocalSystem.createRootDirectory(root);
-        if (offset == 0) {
-            stopUnpacking(digest);
-            AtomicFile.write(archive, bytes, AtomicFile.Mode.PRIVATE, AtomicFile.Option.NO_SYNC);
-        } else if (Files.size(archive) == offset) {
-            Files.write(archive, bytes, StandardOpenOption.APPEND);
-        } else {
-            throw new IOException("a part of the copy is missing");
+        Extraction.requireSpace(root, offer.sizeBytes());
+        if (!extract(offer.digest(), last, in, offer.digest()::equals)) {
+            return false;
         }
+        synchronized (this) {
+            Optional<Path> former = mark(offer.series());
+            if (former.isPresent()) {
+                delete(former.get());
+            }
+            Files.createFile(path(offer.digest(), "." + offer.series()));
+        }
+        return true;
     }
 
     /** Writes the archive from which a release was unpacked. */
@@ -264,72 +187,75 @@ public final class Releases {
 
     /** Reads what another machine's {@link #send} writes, verifies it, and unpacks it. */
     void receive(String digest, InputStream in) throws IOException, InterruptedException {
-        long sizeBytes = 0;
-        byte[] chunk;
-        do {
-            chunk = in.readNBytes(RECEIVED_CHUNK_BYTES);
-            append(digest, sizeBytes, chunk);
-            sizeBytes += chunk.length;
-            if (root.toFile().getUsableSpace() < sizeBytes + RESERVED_BYTES) {
-                delete(path(digest, ".archive"));
-                throw new IOException(root + " has too little free space");
-            }
-        } while (chunk.length == RECEIVED_CHUNK_BYTES);
-        unpack(digest);
-    }
-
-    /** Verifies a complete archive, and turns it into the directory of its digest. */
-    private synchronized void unpack(String digest) throws IOException, InterruptedException {
-        try {
-            if (!extract(
-                    digest,
-                    Optional.empty(),
-                    file -> new BufferedInputStream(Files.newInputStream(file)))) {
-                throw new IOException(Archive.CHANGED);
-            }
-        } finally {
-            delete(path(digest, ".archive"));
+        // A release that version 1.0.0-rc2 has stored is named by the hash of its archive.
+        MessageDigest ofArchive = Digest.SHA_256.create();
+        LocalSystem.createRootDirectory(root);
+        if (!extract(
+                digest,
+                Optional.empty(),
+                new DigestInputStream(in, ofArchive),
+                found -> found.equals(digest) || Manifest.text(ofArchive).equals(digest))) {
+            throw new IOException(Archive.CHANGED);
         }
     }
 
-    /** Extracts an archive, or returns false if its digest is wrong. */
-    private boolean extract(String digest, Optional<Extraction.Release> base, Unpacking.Input input)
+    /**
+     * Extracts an archive, or returns false if its digest is wrong. Each attempt has a directory of
+     * its own, and ends an earlier one by taking that away.
+     */
+    private boolean extract(
+            String digest,
+            Optional<Extraction.Release> base,
+            InputStream in,
+            Predicate<String> isRight)
             throws IOException, InterruptedException {
-        Path archive = path(digest, ".archive");
-        Extraction.Release partial =
-                new Extraction.Release(path(digest, ".partial"), path(digest, ".partial-manifest"));
-        delete(partial.directory());
-        delete(partial.manifest());
-        Files.createDirectory(
-                partial.directory(),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        try (InputStream in = input.open(archive)) {
+        Path stem = path(digest, PARTIAL + UUID.randomUUID());
+        Extraction.Release partial = new Extraction.Release(stem, Path.of(stem + ".manifest"));
+        synchronized (this) {
+            for (Path each : FileTrees.children(root)) {
+                if (root.relativize(each).toString().startsWith(digest + PARTIAL)) {
+                    discard(each);
+                }
+            }
+            Files.createDirectory(
+                    stem,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+        }
+        try {
             Extraction extraction = new Extraction(partial, base);
-            Optional<String> found = extraction.run(in);
-            if (found.isEmpty()
-                    || !(found.get().equals(digest) || formerDigest(archive).equals(digest))) {
+            if (extraction.run(in).filter(isRight).isEmpty()) {
                 return false;
             }
             extraction.flush();
-            Extraction.Release release = release(digest);
-            delete(release.directory());
-            Files.move(partial.manifest(), release.manifest(), StandardCopyOption.ATOMIC_MOVE);
-            AtomicFile.rename(partial.directory(), release.directory());
+            install(partial, release(digest));
             return true;
-        } catch (EOFException _) {
-            // A damaged base of the delta can leave any bytes in the archive.
-            return false;
+        } catch (EOFException early) {
+            throw new IOException("the copy has ended too early", early);
         } finally {
-            delete(partial.directory());
-            delete(partial.manifest());
+            synchronized (this) {
+                discard(partial.directory());
+                discard(partial.manifest());
+            }
+            removals.execute(this::deleteRemoved);
         }
     }
 
-    /** Returns the digest that version 1.0.0-rc2 gave a release, which is that of its archive. */
-    private static String formerDigest(Path archive) throws IOException {
-        MessageDigest hash = Digest.SHA_256.create();
-        Files.copy(archive, new DigestOutputStream(OutputStream.nullOutputStream(), hash));
-        return Manifest.text(hash);
+    private synchronized void install(Extraction.Release partial, Extraction.Release release)
+            throws IOException {
+        Files.move(partial.manifest(), release.manifest(), StandardCopyOption.ATOMIC_MOVE);
+        discard(release.directory());
+        AtomicFile.rename(partial.directory(), release.directory());
+    }
+
+    /**
+     * Renames a file or directory for its removal. Under its digest, a release is complete or
+     * absent.
+     */
+    private static void discard(Path path) throws IOException {
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            Files.move(path, path.resolveSibling(UUID.randomUUID() + REMOVED));
+        }
     }
 
     /** Creates the empty directory of a build, which belongs to the application's account. */
@@ -377,9 +303,6 @@ public final class Releases {
         if (!Files.isDirectory(root)) {
             return;
         }
-        for (String digest : List.copyOf(unpackings.keySet())) {
-            stopUnpacking(digest);
-        }
         List<Path> all;
         try (Stream<Path> listing = Files.list(root)) {
             all = listing.toList();
@@ -401,8 +324,7 @@ public final class Releases {
                     && !name.endsWith(REMOVED)
                     && (!wanted || isPublic(each))
                     && !held.contains(name)) {
-                // Under its digest, a release is complete or absent.
-                Files.move(each, each.resolveSibling(UUID.randomUUID() + REMOVED));
+                discard(each);
             }
         }
         removals.execute(this::deleteRemoved);

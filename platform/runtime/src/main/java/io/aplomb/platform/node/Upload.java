@@ -1,158 +1,100 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.base.Bytes;
 import io.aplomb.base.hash.Digest;
 import io.aplomb.base.text.Amounts;
-import io.aplomb.host.rpc.Transport;
-import io.aplomb.host.time.Poll;
+import io.aplomb.host.rpc.AdminStream;
+import io.aplomb.host.time.SystemClock;
+import io.aplomb.linux.SystemError;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.release.Archive;
-import io.aplomb.platform.release.Delta;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Duration;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
-/** One copy of an archive to a machine's {@link Releases}. Not thread-safe. */
-final class Upload implements Delta.Target {
-    /** Larger requests survive collections of the young generation, and so make the heaps grow. */
-    private static final int MIN_CHUNK_BYTES = 64 << 10;
+/**
+ * One copy of an archive to a machine's {@link Releases}, in a stream through the local daemon.
+ * Only the files that the machine lacks are sent.
+ *
+ * @param socket the admin socket of the local daemon
+ * @param progress receives a line every ten seconds
+ */
+public record Upload(
+        Path socket, MachineClient client, Artifact artifact, Consumer<String> progress) {
+    private static final Set<SystemError> CLOSED =
+            Set.of(SystemError.EPIPE, SystemError.ECONNRESET);
 
-    /** The daemon's heap holds several copies of a request. */
-    private static final int MAX_CHUNK_BYTES = 1 << 20;
-
-    /**
-     * The number of small requests from which the latency of the network is first estimated, and
-     * the interval of later ones. The first requests of a JVM are slow.
-     */
-    private static final int SAMPLES = 8;
-
-    /** A busy machine on a local network answers a small request within this time. */
-    private static final int DISTANT_MS = 20;
-
-    /** The time for which unpacking may make no progress. The final flush reports none. */
-    private static final Duration STALL_LIMIT = Duration.ofMinutes(10);
-
-    private final Transport transport;
-    private final String machine;
-    private final String digest;
-    private final String series;
-    private final LongSupplier nowMs;
-    private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
-    private long offset;
-    private int requests;
-    private long fastestMs = Integer.MAX_VALUE;
-
-    Upload(MachineClient client, Artifact artifact, LongSupplier nowMs) {
-        this.nowMs = nowMs;
-        this.transport = client.transport();
-        this.machine = client.machine();
-        this.digest = artifact.digest();
-        this.series =
-                Digest.SHA_256.hex(artifact.reader() + ":" + artifact.source()).substring(0, 16);
-    }
-
-    void run(Archive archive, Consumer<String> progress) throws IOException, InterruptedException {
-        Consumer<String> report = text -> progress.accept(machine + ": " + text);
-        byte[] lastIndex = transport.call(machine, MachineClient.LAST_RELEASE, series).toArray();
-        if (!send(archive.changesFrom(lastIndex), true, report)) {
-            report.accept("the copy differs from the plan; sending all files");
-            if (!send(archive.whole(), false, report)) {
+    /** Copies the archive to the machine, where it appears completely or not at all. */
+    public void run(Archive archive) throws IOException, InterruptedException {
+        Releases.Base base =
+                client.transport()
+                        .call(
+                                client.machine(),
+                                Releases.BASE,
+                                new Releases.BaseQuery(
+                                        series(), List.copyOf(archive.copies().values())));
+        if (!send(archive.changesFrom(base.index().toArray(), base.copies()))) {
+            report("the copy differs from the plan; sending all files");
+            if (!send(archive.changesFrom(new byte[0], List.of()))) {
                 throw new IOException(Archive.CHANGED);
             }
         }
     }
 
-    /**
-     * Sends an archive, and returns false if the result has a wrong digest.
-     *
-     * @param asDelta whether the blocks that the machine's last archive has are left out
-     */
-    private boolean send(Archive.Content archive, boolean asDelta, Consumer<String> report)
-            throws IOException, InterruptedException {
-        offset = 0;
-        long sizeBytes = archive.sizeBytes();
-        Bytes base =
-                transport.call(
-                        machine,
-                        MachineClient.BEGIN_UPLOAD,
-                        new MachineClient.UploadStart(digest, series, sizeBytes));
-        byte[] index =
-                new Delta(asDelta ? base.toArray() : new byte[0], this, sizeBytes, report)
-                        .send(archive::writeTo);
-        sendPending();
-        return unpack(index, sizeBytes, report);
+    private String series() {
+        return Digest.SHA_256.hex(artifact.reader() + ":" + artifact.source()).substring(0, 16);
     }
 
-    /** Has the machine unpack the archive, and returns false if its digest is wrong. */
-    private boolean unpack(byte[] index, long sizeBytes, Consumer<String> report)
-            throws IOException, InterruptedException {
-        transport.run(
-                machine,
-                MachineClient.END_UPLOAD,
-                new MachineClient.UploadEnd(digest, series, Bytes.of(index)));
-        long startMs = nowMs.getAsLong();
-        long reportedMs = startMs;
-        Poll poll = new Poll(STALL_LIMIT);
-        while (true) {
-            Unpacking.Status status = transport.call(machine, MachineClient.UNPACKING, digest);
-            if (status.state() != Unpacking.State.RUNNING) {
-                return status.state() == Unpacking.State.COMPLETE;
+    private void report(String text) {
+        progress.accept(client.machine() + ": " + text);
+    }
+
+    /** Returns false if the result has a wrong digest. The machine may say so at any time. */
+    private boolean send(Archive.Content content) throws IOException, InterruptedException {
+        ReleaseTransfer.Offer offer =
+                new ReleaseTransfer.Offer(
+                        client.machine(), artifact.digest(), series(), content.sizeBytes());
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                AdminStream stream = AdminStream.open(socket, ReleaseTransfer.UPLOAD, offer)) {
+            Future<Receipt> receipt = threads.submit(() -> awaitReceipt(stream, offer));
+            try {
+                content.writeTo(stream.out());
+            } catch (IOException failed) {
+                // Once the other side has ended the stream, its receipt or its absence has the
+                // cause.
+                if (!(failed instanceof ClosedChannelException)
+                        && SystemError.of(failed).filter(CLOSED::contains).isEmpty()) {
+                    throw failed;
+                }
             }
-            if (nowMs.getAsLong() - reportedMs >= Delta.REPORT_INTERVAL_MS) {
-                reportedMs = nowMs.getAsLong();
-                report.accept(
-                        "unpacking: "
-                                + Amounts.progress(
-                                        status.doneBytes(), sizeBytes, reportedMs - startMs));
-            }
-            poll.progress(Long.toString(status.doneBytes()));
-            poll.pauseOrFail(machine + " makes no progress in unpacking the copy; check its disk");
+            return receipt.get().isComplete();
+        } catch (ExecutionException failed) {
+            throw new IOException(failed.getCause().getMessage(), failed);
         }
     }
 
-    @Override
-    public void append(byte[] bytes, int length) throws IOException {
-        for (int from = 0; from < length; ) {
-            int count = Math.min(length - from, chunkBytes() - pending.size());
-            pending.write(bytes, from, count);
-            from += count;
-            if (pending.size() == chunkBytes()) {
-                sendPending();
-            }
+    private Receipt awaitReceipt(AdminStream stream, ReleaseTransfer.Offer offer)
+            throws IOException {
+        long startMs = SystemClock.nowMs();
+        try (stream) {
+            return Receipt.await(
+                    stream.in(),
+                    doneBytes ->
+                            report(
+                                    Amounts.progress(
+                                            doneBytes,
+                                            offer.sizeBytes(),
+                                            SystemClock.nowMs() - startMs)));
+        } catch (IOException _) {
+            throw new IOException(
+                    "the connection to %s has ended before the copy was complete; repeat the command"
+                            .formatted(client.machine()));
         }
-    }
-
-    /** Each request waits for its answer, so a distant machine gets larger ones. */
-    private int chunkBytes() {
-        return requests < SAMPLES || requests % SAMPLES == 0 || fastestMs < DISTANT_MS
-                ? MIN_CHUNK_BYTES
-                : Math.clamp(fastestMs * MIN_CHUNK_BYTES / 2, MIN_CHUNK_BYTES, MAX_CHUNK_BYTES);
-    }
-
-    private void sendPending() throws IOException {
-        if (pending.size() == 0) {
-            return;
-        }
-        long startMs = nowMs.getAsLong();
-        transport.run(
-                machine,
-                MachineClient.APPEND,
-                new MachineClient.Chunk(digest, offset, Bytes.of(pending.toByteArray())));
-        fastestMs = Math.min(fastestMs, nowMs.getAsLong() - startMs);
-        requests++;
-        offset += pending.size();
-        pending.reset();
-    }
-
-    @Override
-    public void copy(long baseOffset, long lengthBytes) throws IOException {
-        sendPending();
-        transport.run(
-                machine,
-                MachineClient.APPEND_RANGE,
-                new MachineClient.BaseRange(digest, series, baseOffset, lengthBytes));
-        offset += lengthBytes;
     }
 }

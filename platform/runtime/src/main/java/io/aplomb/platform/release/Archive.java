@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A release in the form in which it travels to a machine. Immutable.
@@ -22,11 +23,14 @@ import java.util.Map;
  * <p>The stream begins with the name of the account that may read the copy. Each entry of the
  * manifest then has its kind in a byte, and its path. A file continues with its size in eight bytes
  * and its contents, and a symbolic link with its target. Texts are in modified UTF-8. In place of
- * entries that the receiver has in an earlier release, there is a {@link #KEPT} record.
+ * entries that the receiver has in an earlier release, there is a {@link #KEPT} or a {@link #COPY}
+ * record.
  *
  * @param trees the places of the files, each with its path in the manifest as its name
+ * @param copies the digests of the releases that have the same files as a directory at the top, by
+ *     its name
  */
-public record Archive(Manifest manifest, List<SourceTree> trees) {
+public record Archive(Manifest manifest, List<SourceTree> trees, Map<String, String> copies) {
     /** The message for files that do not give the digest of their release. */
     public static final String CHANGED = "the files have changed while they were being copied";
 
@@ -35,10 +39,19 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
      */
     public static final int KEPT = 'k';
 
+    /** A directory, and the digest of the release whose entries it gets. */
+    public static final int COPY = 'c';
+
     /** The digest, with which a stream ends if it may have such records. */
     public static final int DIGEST = 'e';
 
-    private static final int BUFFER_BYTES = 64 << 10;
+    public static final int BUFFER_BYTES = 64 << 10;
+
+    /** In place of an entry's number in the earlier manifest: the entry is sent. */
+    private static final int SENT = -1;
+
+    /** The same, for an entry that a {@link #COPY} record covers. */
+    private static final int COPIED = -2;
 
     /** Bytes that are produced each time that they are written. */
     public interface Content {
@@ -47,6 +60,11 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
 
         /** Writes them, and leaves the stream open. */
         void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Creates an archive without copies. */
+    public Archive(Manifest manifest, List<SourceTree> trees) {
+        this(manifest, trees, Map.of());
     }
 
     /** Returns the archive of a file or directory. */
@@ -66,17 +84,24 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
         return new Archive(new Manifest(Account.ROOT.name(), entries), trees);
     }
 
-    /** Returns the stream for a receiver that has no earlier release. */
+    /** Returns the stream without records, which ends after its last entry. */
     public Content whole() {
-        return changesFrom(new byte[0]);
+        return content(new byte[0], List.of(), false);
     }
 
     /**
-     * Returns the stream for a receiver that has an earlier release.
+     * Returns the stream for a receiver that has other releases.
      *
-     * @param index the {@link Manifest#index} of that
+     * @param index the {@link Manifest#index} of the earlier one
+     * @param held the digests of the {@link #copies} that it has
      */
-    public Content changesFrom(byte[] index) {
+    public Content changesFrom(byte[] index, List<String> held) {
+        return content(index, held, true);
+    }
+
+    private Content content(byte[] index, List<String> held, boolean endsWithDigest) {
+        Map<String, String> used = new HashMap<>(copies);
+        used.values().retainAll(held);
         Map<Long, Integer> numbers = new HashMap<>();
         for (ByteBuffer buffer = ByteBuffer.wrap(index); buffer.remaining() >= Long.BYTES; ) {
             int number = buffer.position() / Long.BYTES;
@@ -85,13 +110,19 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
         int[] kept = new int[manifest.entries().size()];
         long changedBytes = 0;
         int last = -1;
+        Manifest.@Nullable Entry copied = null;
         for (int i = 0; i < kept.length; i++) {
             Manifest.Entry entry = manifest.entries().get(i);
-            int number = numbers.getOrDefault(entry.fingerprint(), -1);
+            if (copied != null && entry.isAtOrBelow(copied.path())) {
+                kept[i] = COPIED;
+                continue;
+            }
+            copied = used.containsKey(entry.path()) ? entry : null;
+            int number = copied == null ? numbers.getOrDefault(entry.fingerprint(), SENT) : SENT;
             // The receiver reads its manifest only once.
-            kept[i] = number > last ? number : -1;
+            kept[i] = number > last ? number : SENT;
             last = Math.max(last, number);
-            changedBytes += kept[i] < 0 ? entry.path().length() + entry.sizeBytes() : 0;
+            changedBytes += kept[i] == SENT ? entry.path().length() + entry.sizeBytes() : 0;
         }
         long sizeBytes = changedBytes;
         return new Content() {
@@ -102,9 +133,10 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
 
             @Override
             public void writeTo(OutputStream target) throws IOException {
-                DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target));
-                write(kept, out);
-                if (index.length > 0) {
+                DataOutputStream out =
+                        new DataOutputStream(new BufferedOutputStream(target, BUFFER_BYTES));
+                write(kept, used, out);
+                if (endsWithDigest) {
                     out.writeByte(DIGEST);
                     out.writeUTF(manifest.digest());
                 }
@@ -113,13 +145,23 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
         };
     }
 
-    private void write(int[] kept, DataOutputStream out) throws IOException {
+    private void write(int[] kept, Map<String, String> used, DataOutputStream out)
+            throws IOException {
+        byte[] buffer = new byte[BUFFER_BYTES];
         out.writeUTF(manifest.reader());
         try (SourceTree.Opener opener = new SourceTree.Opener()) {
             for (int i = 0; i < kept.length; ) {
                 int first = i++;
+                if (kept[first] == SENT) {
+                    Manifest.Entry entry = manifest.entries().get(first);
+                    write(entry, opener, out, buffer);
+                    if (used.containsKey(entry.path())) {
+                        out.writeByte(COPY);
+                        out.writeUTF(entry.path());
+                        out.writeUTF(used.get(entry.path()));
+                    }
+                }
                 if (kept[first] < 0) {
-                    write(manifest.entries().get(first), opener, out);
                     continue;
                 }
                 while (i < kept.length && kept[i] == kept[i - 1] + 1) {
@@ -132,7 +174,8 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
         }
     }
 
-    private void write(Manifest.Entry entry, SourceTree.Opener opener, DataOutputStream out)
+    private void write(
+            Manifest.Entry entry, SourceTree.Opener opener, DataOutputStream out, byte[] buffer)
             throws IOException {
         out.writeByte(entry.kind().code);
         out.writeUTF(entry.path());
@@ -151,19 +194,20 @@ public record Archive(Manifest manifest, List<SourceTree> trees) {
                     throw new IOException(CHANGED);
                 }
                 out.writeLong(entry.sizeBytes());
-                copy(Channels.newInputStream(contents), out, entry.sizeBytes());
+                copy(Channels.newInputStream(contents), out, entry.sizeBytes(), buffer);
             }
         }
     }
 
-    public static void copy(InputStream in, OutputStream out, long sizeBytes) throws IOException {
+    public static void copy(InputStream in, OutputStream out, long sizeBytes, byte[] buffer)
+            throws IOException {
         for (long left = sizeBytes; left > 0; ) {
-            byte[] part = in.readNBytes((int) Math.min(left, BUFFER_BYTES));
-            if (part.length == 0) {
+            int count = in.read(buffer, 0, (int) Math.min(left, buffer.length));
+            if (count < 0) {
                 throw new EOFException("a file is shorter than it was");
             }
-            out.write(part);
-            left -= part.length;
+            out.write(buffer, 0, count);
+            left -= count;
         }
     }
 }

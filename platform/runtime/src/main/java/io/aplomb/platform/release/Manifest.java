@@ -89,7 +89,7 @@ public record Manifest(String reader, List<Entry> entries) {
             out.writeUTF(value);
         }
 
-        Entry at(String other) {
+        public Entry at(String other) {
             return new Entry(kind, other, sizeBytes, value);
         }
 

@@ -139,7 +139,10 @@ public record SourceTree(Path path, String name, boolean filtered) {
         MessageDigest hash = Digest.SHA_256.create();
         try (InputStream in = Channels.newInputStream(read(directory, name))) {
             Archive.copy(
-                    in, new DigestOutputStream(OutputStream.nullOutputStream(), hash), sizeBytes);
+                    in,
+                    new DigestOutputStream(OutputStream.nullOutputStream(), hash),
+                    sizeBytes,
+                    new byte[Math.clamp(sizeBytes, 1, Archive.BUFFER_BYTES)]);
         }
         return HexFormat.of().formatHex(hash.digest());
     }

@@ -28,6 +28,7 @@ import io.aplomb.cluster.pcs.PcsRequest;
 import io.aplomb.cluster.pcs.PcsResult;
 import io.aplomb.databases.admin.DatabaseAdmin;
 import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.Background;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
@@ -45,6 +46,7 @@ import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Journal;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.SiteVersion;
+import io.aplomb.platform.release.Archive;
 import io.aplomb.sites.node.SiteAdmin;
 import io.aplomb.storage.backup.node.BackupAdmin;
 import io.aplomb.storage.backup.node.RestoreAdmin;
@@ -551,6 +553,15 @@ final class FakeCluster implements Cluster {
                         machine)
                 : new MachineClient(
                         new FakeMember(this, machine).client().transport(), "", holder());
+    }
+
+    @Override
+    public void upload(String machine, Archive archive, Artifact artifact, Consumer<String> lines)
+            throws IOException {
+        if (offline.contains(machine)) {
+            throw CallFailedException.unavailable(machine + " does not answer");
+        }
+        new FakeMember(this, machine).unpack(artifact.digest());
     }
 
     boolean has(String machine, String sign) {

@@ -117,16 +117,9 @@ public interface FakeMachine {
                                     }
                                     return expected;
                                 })
-                        .onVoid(MachineClient.APPEND, _ -> {})
                         .on(
                                 MachineClient.SYSTEM,
                                 _ -> applications().systems.getOrDefault(name(), "12"))
-                        .on(MachineClient.LAST_RELEASE, _ -> Bytes.EMPTY)
-                        .on(MachineClient.BEGIN_UPLOAD, _ -> Bytes.EMPTY)
-                        .onVoid(MachineClient.END_UPLOAD, upload -> unpack(upload.digest()))
-                        .on(
-                                MachineClient.UNPACKING,
-                                _ -> new Unpacking.Status(Unpacking.State.COMPLETE, 0))
                         .onVoid(MachineClient.PRUNE, kept -> prune(List.of(kept)))
                         .onVoid(
                                 MachineClient.ACCOUNT,

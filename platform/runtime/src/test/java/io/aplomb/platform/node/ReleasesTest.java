@@ -9,6 +9,7 @@ import io.aplomb.cluster.secret.SecretSource;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Poll;
 import io.aplomb.linux.UserDatabase;
@@ -27,6 +28,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,6 +44,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +61,8 @@ class ReleasesTest {
     private Path root;
     private Releases releases;
     private MachineClient client;
-    private long sentChars;
+    private AdminServer daemon;
+    private final AtomicLong sentBytes = new AtomicLong();
 
     @BeforeEach
     void createApplication() throws Exception {
@@ -70,15 +75,22 @@ class ReleasesTest {
         Files.write(source.resolve("lib/large"), large);
         root = directory.resolve("srv/releases");
         releases = new Releases(root, Runnable::run);
-        Operations operations = new Operations();
-        releases.addUploadHandlers(operations);
-        client =
-                new MachineClient(
-                        (_, call) -> {
-                            sentChars += call.json().length();
-                            return operations.handle(call);
-                        },
-                        "n1");
+        Operations operations =
+                new Operations()
+                        .on(Releases.BASE, releases::base)
+                        .onStream(
+                                ReleaseTransfer.UPLOAD,
+                                (offer, in, out) -> {
+                                    sentBytes.addAndGet(offer.sizeBytes());
+                                    new Reception(releases).serve(offer, in, out);
+                                });
+        client = new MachineClient(operations.local(), "n1");
+        daemon = AdminServer.open(directory.resolve("socket"), operations);
+    }
+
+    @AfterEach
+    void stopDaemon() throws IOException {
+        daemon.close();
     }
 
     private static SourceTree tree(Path path) {
@@ -102,8 +114,12 @@ class ReleasesTest {
     }
 
     private void upload(Path path, String digest) throws Exception {
-        client.upload(
-                archive(path, READER), new Artifact("app", READER, digest, "app", true), _ -> {});
+        upload(archive(path, READER), new Artifact("app", READER, digest, "app", true));
+    }
+
+    private void upload(Archive archive, Artifact artifact) throws Exception {
+        sentBytes.set(0);
+        new Upload(directory.resolve("socket"), client, artifact, _ -> {}).run(archive);
     }
 
     /**
@@ -116,23 +132,22 @@ class ReleasesTest {
         Files.writeString(source.resolve("first"), text);
         Files.writeString(source.resolve("run"), text);
         String digest = digest(source);
-        sentChars = 0;
         upload(source, digest);
         assertThat(digest(root.resolve(digest).resolve("app"))).isEqualTo(digest);
         return digest;
     }
 
     @Test
-    void upload_ofAChangedRelease_sendsTheChanges_andKeepsOneBase() throws Exception {
+    void upload_ofAChangedRelease_sendsTheChanges_andKeepsOneMark() throws Exception {
         String first = uploadLarge("one");
-        assertThat(sentChars).isGreaterThan(4 << 20);
+        assertThat(sentBytes.get()).isGreaterThan(4 << 20);
         releases.prune(Set.of(first));
 
         uploadLarge("a longer text");
 
-        assertThat(sentChars).isLessThan(400_000);
+        assertThat(sentBytes.get()).isLessThan(100);
         assertThat(digest(root.resolve(first).resolve("app"))).isEqualTo(first);
-        assertThat(root.toFile().list()).hasSize(6);
+        assertThat(root.toFile().list()).hasSize(5);
         releases.prune(Set.of(first));
         assertThat(root.toFile().list()).containsExactlyInAnyOrder(first, first + ".manifest");
     }
@@ -151,7 +166,7 @@ class ReleasesTest {
 
         String second = uploadLarge("two");
 
-        assertThat(sentChars).isLessThan(2_000);
+        assertThat(sentBytes.get()).isLessThan(2_000);
         assertThat(
                         Files.isSameFile(
                                 root.resolve(first + "/app/lib/large"),
@@ -175,30 +190,7 @@ class ReleasesTest {
 
         assertThat(uploadLarge("four")).isNotIn(first, last);
 
-        assertThat(sentChars).isGreaterThan(4 << 20);
-    }
-
-    @Test
-    void upload_ofAChangedLargeFile_sendsItsChangedBlocks_orAllIfTheBaseIsDamaged()
-            throws Exception {
-        Path file = source.resolve("lib/large");
-        uploadLarge("one");
-        for (boolean damaged : List.of(false, true)) {
-            Files.writeString(file, "more", StandardOpenOption.APPEND);
-            for (Path base : FileTrees.children(root)) {
-                if (damaged && base.toString().matches(".*\\.[0-9a-f]{16}")) {
-                    assertThat(mode(base)).isEqualTo("rw-------");
-                    Files.write(base, new byte[1 << 20]);
-                }
-            }
-            sentChars = 0;
-
-            upload(source, digest(source));
-
-            assertThat(sentChars > 4 << 20).isEqualTo(damaged);
-            assertThat(root.resolve(digest(source) + "/app/lib/large"))
-                    .hasSameBinaryContentAs(file);
-        }
+        assertThat(sentBytes.get()).isGreaterThan(4 << 20);
     }
 
     @Test
@@ -242,21 +234,30 @@ class ReleasesTest {
 
     @Test
     void upload_largerThanTheDisk_isRefusedAtItsStart() {
-        var start = new MachineClient.UploadStart("0".repeat(16), "1".repeat(16), 1L << 60);
+        var offer = new ReleaseTransfer.Offer("n1", "0".repeat(16), "1".repeat(16), 1L << 60);
 
-        assertThatThrownBy(() -> client.transport().call("n1", MachineClient.BEGIN_UPLOAD, start))
+        assertThatThrownBy(() -> releases.store(offer, InputStream.nullInputStream()))
                 .hasMessageContainingAll(root.toString(), "are needed");
     }
 
-    private static String mode(Path path) throws Exception {
+    private static String mode(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test
     void copy_isClosedToOtherAccounts_alsoOnItsWay() throws Exception {
         String digest = digest(source);
-        releases.append(digest, 0, new byte[1]);
-        assertThat(mode(root.resolve(digest + ".archive"))).isEqualTo("rw-------");
+        List<String> modes = new ArrayList<>();
+        InputStream watched =
+                new InputStream() {
+                    @Override
+                    public int read() throws IOException {
+                        modes.add(mode(FileTrees.children(root).getFirst()));
+                        return -1;
+                    }
+                };
+        assertThatThrownBy(() -> releases.receive(digest, watched)).hasMessageContaining("early");
+        assertThat(modes).containsOnly("rwx------");
 
         upload(source, digest);
 
@@ -360,7 +361,8 @@ class ReleasesTest {
         String kept = digest(source.resolve("run"));
         upload(source.resolve("run"), kept);
         upload(source, digest(source));
-        releases.append("0123456789abcdef", 0, new byte[1]);
+        Files.createDirectory(root.resolve("0123456789abcdef.partial-1"));
+        Files.createFile(root.resolve(kept + ".0123456789abcdef.index"));
         Files.writeString(root.resolve("notes"), "");
 
         releases.prune(Set.of(kept));
@@ -378,7 +380,7 @@ class ReleasesTest {
 
         assertThatThrownBy(() -> extract(archive.toByteArray(), source))
                 .hasMessageContaining("outside");
-        assertThatThrownBy(() -> releases.append("../escaped", 0, new byte[1]))
+        assertThatThrownBy(() -> releases.receive("../escaped", InputStream.nullInputStream()))
                 .hasMessageContaining("not a digest");
     }
 
@@ -500,8 +502,7 @@ class ReleasesTest {
                 .hasSameBinaryContentAs(source.resolve("lib/large"));
     }
 
-    @Test
-    void unpackedBundle_isSentWithItsDigest() throws Exception {
+    private Artifact uploadBundle(Map<String, String> copies) throws Exception {
         Archive bundle =
                 Archive.of(
                         new TreeMap<>(
@@ -518,7 +519,40 @@ class ReleasesTest {
                         bundle.manifest().digest(),
                         "platform",
                         false);
-        client.upload(bundle, artifact, _ -> {});
+        upload(new Archive(bundle.manifest(), bundle.trees(), copies), artifact);
+        assertThat(root.resolve(artifact.digest() + "/0a-1/app/lib/large"))
+                .hasSameBinaryContentAs(source.resolve("lib/large"));
+        return artifact;
+    }
+
+    @Test
+    void bundle_sharesTheFilesOfARelease_andOutlivesIt() throws Exception {
+        uploadBundle(Map.of());
+        String release = uploadLarge("one");
+
+        String bundle = uploadBundle(Map.of("0a-1", release)).digest();
+
+        assertThat(sentBytes.get()).isLessThan(100);
+        Path shared = root.resolve(bundle + "/0a-1/app/lib/large");
+        assertThat(Files.isSameFile(shared, root.resolve(release + "/app/lib/large"))).isTrue();
+        releases.prune(Set.of(bundle));
+        assertThat(shared).hasSize(4 << 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm -r $PWD", "rm app/first", "truncate -s 40 $PWD.manifest"})
+    void bundle_whoseReleaseIsAbsentOrDamaged_isSentWhole(String damage) throws Exception {
+        String release = uploadLarge("one");
+        SystemPrograms.run("sh", "-ec", "cd \"$0\"; " + damage, root.resolve(release).toString());
+
+        uploadBundle(Map.of("0a-1", release));
+
+        assertThat(sentBytes.get()).isGreaterThan(4 << 20);
+    }
+
+    @Test
+    void unpackedBundle_isSentWithItsDigest() throws Exception {
+        Artifact artifact = uploadBundle(Map.of());
         ByteArrayOutputStream sent = new ByteArrayOutputStream();
 
         releases.send(artifact, sent);

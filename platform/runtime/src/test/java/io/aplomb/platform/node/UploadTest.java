@@ -3,161 +3,159 @@ package io.aplomb.platform.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.aplomb.base.Bytes;
-import io.aplomb.daemon.platform.AplombPlatform;
-import io.aplomb.daemon.platform.NodeClient;
-import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.release.Archive;
 import io.aplomb.platform.release.FileList;
 import io.aplomb.platform.release.HashCache;
+import io.aplomb.platform.release.Manifest;
 import io.aplomb.platform.release.SourceTree;
-import io.aplomb.testkit.SlowTest;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests the way of an upload through the local daemon to that of another machine. */
 class UploadTest {
-    private static final int MEBIBYTE = 1 << 20;
-
-    private static final Unpacking.Status COMPLETE =
-            new Unpacking.Status(Unpacking.State.COMPLETE, 0);
+    private static final int SIZE_BYTES = 20 << 20;
 
     @TempDir private Path directory;
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private Releases releases;
+    private Archive archive;
 
-    private static Operations machine() {
-        return new Operations()
-                .on(MachineClient.LAST_RELEASE, _ -> Bytes.EMPTY)
-                .on(MachineClient.BEGIN_UPLOAD, _ -> Bytes.EMPTY)
-                .onVoid(MachineClient.END_UPLOAD, _ -> {});
+    @BeforeEach
+    void createFile() throws IOException {
+        Path file = Files.write(directory.resolve("app"), new byte[SIZE_BYTES]);
+        archive =
+                Archive.of(
+                        FileList.scan(new SourceTree(file, "app", false), HashCache.none()),
+                        "root");
+        releases = new Releases(directory.resolve("releases"), Runnable::run);
     }
 
-    private Archive archive(int mebibytes) throws IOException {
-        Path file = directory.resolve("app");
-        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
-            sparse.setLength((long) mebibytes * MEBIBYTE);
+    private void upload(Operations machine, MachineStreams streams) throws Exception {
+        Path socket = directory.resolve("socket");
+        Operations daemon =
+                new Operations()
+                        .onStream(ReleaseTransfer.UPLOAD, new ReleaseTransfer(streams)::relay);
+        Artifact artifact = new Artifact("app", "root", archive.manifest().digest(), "app", false);
+        try (AdminServer _ = AdminServer.open(socket, daemon)) {
+            new Upload(socket, new MachineClient(machine.local(), "n2"), artifact, lines::add)
+                    .run(archive);
         }
-        return Archive.of(
-                FileList.scan(new SourceTree(file, "app", false), HashCache.none()), "root");
+    }
+
+    private void uploadTo(MachineStreams.Service service) throws Exception {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            upload(
+                    new Operations().on(Releases.BASE, releases::base),
+                    (_, call) -> {
+                        Socket near =
+                                new Socket(listener.getInetAddress(), listener.getLocalPort());
+                        Socket far = listener.accept();
+                        Thread.ofVirtual()
+                                .start(
+                                        new FutureTask<>(() -> {
+                                            try (far) {
+                                                service.serve(call, far);
+                                                return far;
+                                            }
+                                        }));
+                        return near;
+                    });
+        }
+    }
+
+    private void uploadToReleases() throws Exception {
+        uploadTo(ReleaseTransfer.services(releases).get(ReleaseTransfer.UPLOAD.name()));
     }
 
     @Test
-    void upload_toAnEarlierVersion_asksForItsUpgrade() throws Exception {
-        Archive archive = archive(0);
-        MachineClient client = new MachineClient(new Operations().local(), "n2");
+    void upload_arrives() throws Exception {
+        uploadToReleases();
 
+        assertThat(directory.resolve("releases/%s/app".formatted(archive.manifest().digest())))
+                .hasSize(SIZE_BYTES);
+    }
+
+    @Test
+    void upload_toAnEarlierVersion_asksForItsUpgrade() {
         assertThatIOException()
-                .isThrownBy(() ->
-                        client.upload(
-                                archive,
-                                new Artifact("app", "root", "digest", "app", true),
-                                _ -> {}))
+                .isThrownBy(() -> upload(new Operations(), (_, _) -> new Socket()))
                 .withMessageContaining("finish the upgrade");
     }
 
-    /** {@code MachineConnectionTest} covers the connection from the daemon to the machine. */
     @Test
-    @SlowTest
-    void upload_of100Megabytes_opensOneConnection() throws Exception {
-        Set<Thread> connections = ConcurrentHashMap.newKeySet(); // each has a thread of its own
-        AtomicLong receivedBytes = new AtomicLong();
-        Operations machine =
-                machine()
-                        .on(MachineClient.UNPACKING, _ -> COMPLETE)
-                        .onVoid(
-                                MachineClient.APPEND,
-                                chunk -> receivedBytes.addAndGet(chunk.content().toArray().length));
-        Operations daemon =
-                new Operations()
-                        .on(
-                                NodeClient.FORWARD,
-                                forward -> {
-                                    connections.add(Thread.currentThread());
-                                    return machine.handle(forward.call());
-                                });
-        AplombPlatform platform = new AplombPlatform(Map.of("APLOMB_STATE", directory.toString()));
+    void upload_toAnUnreachableMachine_givesTheCause() {
+        MachineStreams none =
+                (_, _) -> {
+                    throw new IOException("n2: no daemon is listening there");
+                };
 
-        try (AdminServer _ = AdminServer.open(new StateDirectory(directory).socket(), daemon)) {
-            new MachineClient(platform.daemons(), "n2")
-                    .upload(
-                            archive(100),
-                            new Artifact("app", "root", "digest", "app", true),
-                            _ -> {});
-        }
-
-        assertThat(receivedBytes).hasValueGreaterThan(100L * MEBIBYTE);
-        assertThat(connections).hasSize(1);
+        assertThatIOException()
+                .isThrownBy(() -> upload(new Operations().on(Releases.BASE, releases::base), none))
+                .withMessage("n2: no daemon is listening there");
     }
 
     @Test
-    void upload_whoseUnpackingTakesMinutes_showsTheTimeLeft() throws Exception {
-        AtomicLong minutes = new AtomicLong();
-        List<String> lines = new ArrayList<>();
-        Operations machine =
-                machine()
-                        .onVoid(MachineClient.APPEND, _ -> {})
-                        .on(
-                                MachineClient.UNPACKING,
-                                _ ->
-                                        new Unpacking.Status(
-                                                minutes.incrementAndGet() < 5
-                                                        ? Unpacking.State.RUNNING
-                                                        : Unpacking.State.COMPLETE,
-                                                minutes.get() * MEBIBYTE));
+    void refusal_reachesTheCommand_whileThatIsStillSending() throws Exception {
+        archive =
+                new Archive(
+                        new Manifest("absent-account", archive.manifest().entries()),
+                        archive.trees());
 
-        new Upload(
-                        new MachineClient(machine.local(), "n2"),
-                        new Artifact("app", "root", "digest", "app", true),
-                        () -> minutes.get() * 60_000)
-                .run(archive(5), lines::add);
-
-        assertThat(lines)
-                .filteredOn(line -> line.matches("n2: unpacking: .* of 5.* left"))
-                .hasSize(4);
+        assertThatIOException()
+                .isThrownBy(this::uploadToReleases)
+                .withMessageContaining("absent-account");
+        assertThat(directory.resolve("releases")).isEmptyDirectory();
     }
 
     @Test
-    void unpacking_thatIsStopped_endsWithAFailure() throws Exception {
-        Unpacking unpacking =
-                new Unpacking(input -> {
-                    try (InputStream endless = input.open(Path.of("/dev/zero"))) {
-                        return endless.transferTo(OutputStream.nullOutputStream()) > 0;
-                    }
-                });
-        assertThat(unpacking.status().state()).isEqualTo(Unpacking.State.RUNNING);
-
-        unpacking.stop();
-
-        assertThatIOException().isThrownBy(unpacking::status);
+    void machine_thatEndsInTheMiddle_failsTheUpload() {
+        assertThatIOException()
+                .isThrownBy(
+                        () -> uploadTo((_, socket) -> socket.getInputStream().skipNBytes(1 << 20)))
+                .withMessageContaining("the connection to n2 has ended");
     }
 
     @Test
-    void upload_toADistantMachine_takesFewRequests() throws Exception {
-        List<Integer> sizes = new ArrayList<>();
-        Operations machine =
-                machine()
-                        .on(MachineClient.UNPACKING, _ -> COMPLETE)
-                        .onVoid(MachineClient.APPEND, chunk -> sizes.add(chunk.content().length()));
-        long requestMs = 40;
+    void file_thatShrinksMeanwhile_failsTheUpload() throws Exception {
+        Files.write(directory.resolve("app"), new byte[1]);
 
-        new Upload(
-                        new MachineClient(machine.local(), "n2"),
-                        new Artifact("app", "root", "digest", "app", true),
-                        () -> sizes.size() * requestMs)
-                .run(archive(5), _ -> {});
+        assertThatIOException().isThrownBy(this::uploadToReleases).withMessage(Archive.CHANGED);
+    }
 
-        assertThat(sizes).hasSizeLessThan(16).allMatch(size -> size <= MEBIBYTE);
+    @Test
+    void slowMachine_reportsItsProgress() throws Exception {
+        uploadTo((call, socket) -> {
+            InputStream held =
+                    new FilterInputStream(socket.getInputStream()) {
+                        @Override
+                        public int read(byte[] bytes, int from, int length) throws IOException {
+                            while (lines.isEmpty()) {
+                                Thread.yield();
+                            }
+                            return in.read(bytes, from, length);
+                        }
+                    };
+            new Reception(releases, Duration.ofMillis(50))
+                    .serve(call.request(ReleaseTransfer.UPLOAD), held, socket.getOutputStream());
+        });
+
+        assertThat(lines.getFirst()).startsWith("n2: ").contains("of 20");
     }
 }

@@ -214,10 +214,7 @@ public final class MysqlBackups implements BackupEngine {
     @Override
     public String makeStandalone(Path data) {
         return RestoredServer.instructions(
-                new ScratchServer(installation, data),
-                restoredOptions(),
-                "mysql",
-                "mysqladmin");
+                new ScratchServer(installation, data), restoredOptions(), "mysql", "mysqladmin");
     }
 
     /**
