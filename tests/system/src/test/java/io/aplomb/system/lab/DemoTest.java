@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.ShellQuoting;
 import io.aplomb.system.Launcher;
+import io.aplomb.system.RunsClusters;
 import io.aplomb.testkit.RequiredPrivileges;
 import io.aplomb.testkit.RequiredTool;
-import io.aplomb.testkit.SystemTest;
 import java.io.BufferedReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the introductory demonstration. */
 @Timeout(600)
-@SystemTest
+@RunsClusters
 class DemoTest {
     @TempDir private Path directory;
     @TempDir private Path programs;

@@ -8,6 +8,7 @@ import io.aplomb.system.RunsClusters;
 import io.aplomb.system.doctor.DoctorFindings;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * short random drill.
  */
 @RunsClusters
+@Order(9)
 @Isolated("its three machines need both processors")
 @Timeout(1200)
 class WordPressTest {
