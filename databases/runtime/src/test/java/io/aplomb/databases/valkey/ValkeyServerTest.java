@@ -249,12 +249,13 @@ final class ValkeyServerTest {
     }
 
     private static Object[] readCommand(InputStream in) throws IOException {
-        Object[] words = new Object[readLength(in, '*')];
-        for (int i = 0; i < words.length; i++) {
-            words[i] = new String(in.readNBytes(readLength(in, '$')), StandardCharsets.ISO_8859_1);
+        Object[] arguments = new Object[readLength(in, '*')];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] =
+                    new String(in.readNBytes(readLength(in, '$')), StandardCharsets.ISO_8859_1);
             assertThat(in.readNBytes(2)).containsExactly('\r', '\n');
         }
-        return words;
+        return arguments;
     }
 
     private static int readLength(InputStream in, char type) throws IOException {

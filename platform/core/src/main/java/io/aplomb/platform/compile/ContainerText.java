@@ -50,25 +50,25 @@ final class ContainerText {
     }
 
     /**
-     * Returns the command that gives the words of a line to the image's entry point. A leading
+     * Returns the command that gives the arguments of a line to the image's entry point. A leading
      * {@code env -u NAME} removes variables, assignments then set some, and the word {@code exec}
      * puts the next in place of the entry point.
      */
     static String withArguments(String line) {
-        List<String> words = ShellTokenizer.of(line);
+        List<String> tokens = ShellTokenizer.of(line);
         List<String> arguments = new ArrayList<>();
-        if (words.size() > 2 && words.subList(0, 2).equals(List.of("env", "-u"))) {
-            words = words.subList(1, words.size());
-            while (words.size() > 1
-                    && words.getFirst().equals("-u")
-                    && words.get(1).matches(NAME)) {
-                arguments.addAll(List.of("--unset", words.get(1)));
-                words = words.subList(2, words.size());
+        if (tokens.size() > 2 && tokens.subList(0, 2).equals(List.of("env", "-u"))) {
+            tokens = tokens.subList(1, tokens.size());
+            while (tokens.size() > 1
+                    && tokens.getFirst().equals("-u")
+                    && tokens.get(1).matches(NAME)) {
+                arguments.addAll(List.of("--unset", tokens.get(1)));
+                tokens = tokens.subList(2, tokens.size());
             }
         }
         List<String> assignments =
-                words.stream().takeWhile(word -> word.matches("(?s)" + NAME + "=.*")).toList();
-        List<String> rest = words.subList(assignments.size(), words.size());
+                tokens.stream().takeWhile(word -> word.matches("(?s)" + NAME + "=.*")).toList();
+        List<String> rest = tokens.subList(assignments.size(), tokens.size());
         assignments.forEach(each -> arguments.addAll(List.of("--env", each)));
         if (rest.size() > 1 && rest.getFirst().equals("exec")) {
             arguments.addAll(rest.subList(1, rest.size()));

@@ -229,11 +229,11 @@ public final class ComposeFile {
     }
 
     private void companion(Service service) {
-        List<String> words = new ArrayList<>(environments.assignments(service));
-        new Commands(references).line(service).ifPresent(words::add);
-        String line = environments.removals(service) + String.join(" ", words);
+        List<String> arguments = new ArrayList<>(environments.assignments(service));
+        new Commands(references).line(service).ifPresent(arguments::add);
+        String line = environments.removals(service) + String.join(" ", arguments);
         new ServiceKeys(service, inferred).leaveOutLimits();
-        if (words.isEmpty() || !service.element().items("ports").isEmpty()) {
+        if (arguments.isEmpty() || !service.element().items("ports").isEmpty()) {
             service.element()
                     .refuse(
                             "%s is a second server of the same image, and an application has one"
