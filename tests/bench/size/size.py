@@ -56,7 +56,8 @@ def lab(*arguments):
 
 
 def start(machine, script):
-    command = [APLOMB, "lab", "exec", machine, "env", "-C", os.getcwd(), "bash", "-eo", "pipefail", "-c", script]
+    """The commands have the JVM options of a real machine."""
+    command = [APLOMB, "lab", "exec", machine, "env", "-u", "APLOMB_JAVA_OPTS", "-C", os.getcwd(), "bash", "-eo", "pipefail", "-c", script]
     return subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 

@@ -34,9 +34,7 @@ public sealed interface Step {
         }
         return switch (this) {
             case Upload it ->
-                    earlier instanceof Upload other
-                            && !(it.machine().equals(other.machine())
-                                    && it.artifact().digest().equals(other.artifact().digest()));
+                    earlier instanceof Upload other && !it.needs(other);
             case Perform(PlatformOperation.CreateSet _), AwaitDatabase _ ->
                     earlier instanceof Upload;
             case RunBuild it ->
@@ -193,6 +191,12 @@ public sealed interface Step {
 
     /** Copies a file or directory to a machine. */
     record Upload(String machine, Artifact artifact) implements Step {
+        /** The copy for the backups takes its files from the machine's other copies. */
+        private boolean needs(Upload earlier) {
+            return machine.equals(earlier.machine)
+                    && (artifact.isForBackup() || artifact.digest().equals(earlier.artifact.digest()));
+        }
+
         @Override
         public String description() {
             return "copy %s to %s (%s)".formatted(artifact.source(), machine, artifact.digest());

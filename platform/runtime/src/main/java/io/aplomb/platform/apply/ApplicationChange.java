@@ -156,7 +156,7 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
                 last.files().artifacts().stream().filter(Artifact::isForBackup).toList()) {
             Source source = Source.readUnpacked(held(bundle)).with(present.source(), files);
             artifacts.add(source.bundleArtifact());
-            archives.put(bundle.source(), source.bundle());
+            archives.put(bundle.source(), source.archive(bundle));
         }
         Map<String, String> texts = new HashMap<>(new Observer(cluster).systems(site));
         texts.putAll(Source.inputs(application, files));

@@ -42,7 +42,9 @@ public record Upload(
         if (!send(archive.changesFrom(base.index().toArray(), base.copies()))) {
             report("the copy differs from the plan; sending all files");
             if (!send(archive.changesFrom(new byte[0], List.of()))) {
-                throw new IOException(Archive.CHANGED);
+                throw new IOException(
+                        Archive.CHANGED
+                                + (artifact.isForBackup() ? "; if one was edited on this machine, run aplomb apply with the originals" : ""));
             }
         }
     }

@@ -50,6 +50,14 @@ class RunningStepsTest {
     }
 
     @Test
+    void copyForTheBackups_waitsOnlyForTheUploadsToItsOwnMachine() {
+        Step bundle = new Step.Upload("n1", Source.bundleArtifact("4567"));
+
+        assertThat(bundle.mayOverlap(FIRST)).isFalse();
+        assertThat(bundle.mayOverlap(SECOND)).isTrue();
+    }
+
+    @Test
     void failure_namesItsStep_onceTheOthersHaveEnded() throws Exception {
         Applier.StepWork work =
                 step -> {
