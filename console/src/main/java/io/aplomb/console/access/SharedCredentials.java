@@ -10,8 +10,9 @@ import java.util.stream.Stream;
  * needs no quorum. Immutable.
  *
  * @param all in order of creation
- * @param adopted the hashes of the tokens that were created outside the cluster. None is adopted
- *     twice, so a machine that still has one as its own cannot undo its revocation
+ * @param adopted the hashes of the tokens that were created outside the cluster, or have been
+ *     revoked. None is adopted again, so a machine that still has one as its own cannot undo its
+ *     revocation
  */
 public record SharedCredentials(List<Credential> all, List<String> adopted) {
     /** Those of a new cluster. */
@@ -41,10 +42,13 @@ public record SharedCredentials(List<Credential> all, List<String> adopted) {
         return new SharedCredentials(plus(all, added.sharedAs(added.name())), adopted);
     }
 
-    /** Returns these credentials without the one that has a name. */
+    /** Returns these credentials without the one that has a name, which is never adopted again. */
     public SharedCredentials without(String name) {
+        Stream<String> removed =
+                all.stream().filter(each -> each.name().equals(name)).map(Credential::hash);
         return new SharedCredentials(
-                all.stream().filter(each -> !each.name().equals(name)).toList(), adopted);
+                all.stream().filter(each -> !each.name().equals(name)).toList(),
+                Stream.concat(adopted.stream(), removed).distinct().toList());
     }
 
     /** Returns whether a credential has a name. */

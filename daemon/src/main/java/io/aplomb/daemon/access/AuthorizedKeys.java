@@ -2,12 +2,14 @@ package io.aplomb.daemon.access;
 
 import io.aplomb.console.access.Credential;
 import io.aplomb.console.access.PrivateFiles;
+import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.process.StateLocation;
 import io.aplomb.host.process.SystemPrograms;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,6 +74,14 @@ public record AuthorizedKeys(Path file, boolean isOfRoot) {
         if (isOfRoot && !Files.getOwner(directory).getName().equals("root")) {
             throw new IOException(directory + " does not belong to root");
         }
+        // The target may be on a disk that is not mounted yet, or be another account's own file.
+        if (Files.isSymbolicLink(file)
+                && (!Files.exists(file)
+                        || SystemAccount.controlling(file.toRealPath()).switched())) {
+            throw new IOException(
+                    file
+                            + " is a symbolic link to a file that is absent, or that another account controls; replace it by a copy");
+        }
     }
 
     /**
@@ -129,7 +139,11 @@ public record AuthorizedKeys(Path file, boolean isOfRoot) {
 
     /** This charset keeps every byte of the other lines. */
     private List<String> lines() throws IOException {
-        String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-        return text.isEmpty() ? List.of() : List.of(text.split("\n"));
+        try {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            return text.isEmpty() ? List.of() : List.of(text.split("\n"));
+        } catch (NoSuchFileException _) {
+            return List.of();
+        }
     }
 }

@@ -73,6 +73,10 @@ final class AccessService implements DaemonService {
     private volatile @Nullable ClusterNode caughtUp;
 
     private volatile Optional<SharedCredentials> seen = Optional.empty();
+
+    /** This machine may have been off when a key was added, and so not have refused it. */
+    private volatile List<String> unrestricted = List.of();
+
     private @Nullable TokenStore tokens;
 
     /**
@@ -252,7 +256,23 @@ final class AccessService implements DaemonService {
     private synchronized void copy() throws IOException {
         SharedCredentials shared = value().read().orElse(SharedCredentials.NONE);
         tokens().copy(shared);
-        AuthorizedKeys.of(environment).update(shared.all());
+        AuthorizedKeys keys = AuthorizedKeys.of(environment);
+        keys.update(shared.all());
+        List<String> found = new ArrayList<>();
+        for (Credential each : shared.all()) {
+            String key = each.sshKey();
+            if (key != null && keys.admitsOtherwise(key)) {
+                found.add(
+                        "the key of '%s' also has a line without its role in %s; remove that line"
+                                .formatted(each.name(), keys.file()));
+            }
+        }
+        unrestricted = List.copyOf(found);
+    }
+
+    @Override
+    public List<String> problems() {
+        return unrestricted;
     }
 
     /** Gives the cluster the tokens that this machine has created on its own. */

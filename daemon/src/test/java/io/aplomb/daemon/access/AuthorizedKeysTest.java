@@ -1,6 +1,7 @@
 package io.aplomb.daemon.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.aplomb.console.access.Credential;
 import io.aplomb.console.access.Role;
@@ -38,6 +39,17 @@ class AuthorizedKeysTest {
 
         keys.update(List.of());
         assertThat(Files.readString(real, StandardCharsets.ISO_8859_1)).isEqualTo(own + "\n");
+    }
+
+    @Test
+    void update_keepsALinkWhoseTargetIsAbsent() throws IOException {
+        Path link =
+                Files.createSymbolicLink(directory.resolve("keys"), directory.resolve("disk/keys"));
+
+        assertThatIOException()
+                .isThrownBy(() -> new AuthorizedKeys(link, false).update(List.of(KEY)))
+                .withMessageContaining("symbolic link");
+        assertThat(link).isSymbolicLink();
     }
 
     @Test

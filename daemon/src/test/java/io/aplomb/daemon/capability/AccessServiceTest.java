@@ -99,6 +99,20 @@ class AccessServiceTest {
     }
 
     @Test
+    void keyThatHasAShellOnAMachineThatWasOff_isAProblemOfThatMachine() throws Exception {
+        handlers.remove("node2");
+        first.add(KEY, machines);
+        Files.createDirectories(directory.resolve("node2/console"));
+        Files.writeString(keys("node2"), "ssh-ed25519 AAAA amelie@laptop\n");
+        AccessService second = start("node2");
+
+        first.add(Credential.ofKey("marie", Role.VIEWER, 1, "ssh-ed25519 BBBB"), machines);
+
+        assertThat(second.problems()).singleElement().asString().contains("'amelie'");
+        assertThat(first.problems()).isEmpty();
+    }
+
+    @Test
     void keyThatHasAShellOnSomeMachine_isRefused() throws IOException {
         Files.createDirectories(directory.resolve("node2/console"));
         Files.writeString(keys("node2"), "ssh-ed25519 AAAA amelie@laptop\n");

@@ -6,7 +6,6 @@ import io.aplomb.databases.mysql.DataDirectory.Marker;
 import io.aplomb.databases.mysql.LogScanner.Transaction;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
-import io.aplomb.sites.model.Divergence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -33,8 +33,7 @@ public sealed interface Step {
             return true;
         }
         return switch (this) {
-            case Upload it ->
-                    earlier instanceof Upload other && !it.needs(other);
+            case Upload it -> earlier instanceof Upload other && !it.needs(other);
             case Perform(PlatformOperation.CreateSet _), AwaitDatabase _ ->
                     earlier instanceof Upload;
             case RunBuild it ->
@@ -194,7 +193,8 @@ public sealed interface Step {
         /** The copy for the backups takes its files from the machine's other copies. */
         private boolean needs(Upload earlier) {
             return machine.equals(earlier.machine)
-                    && (artifact.isForBackup() || artifact.digest().equals(earlier.artifact.digest()));
+                    && (artifact.isForBackup()
+                            || artifact.digest().equals(earlier.artifact.digest()));
         }
 
         @Override

@@ -214,6 +214,19 @@ public final class StatusService implements DaemonService {
         }
     }
 
+    /** A failure of the history must not hide the other metrics. */
+    private static String usage(DaemonContext daemon, PlatformSnapshot snapshot) {
+        try {
+            String minute =
+                    daemon.pooled()
+                            .call(snapshot.self(), ApplicationQueries.LAST_MINUTE, Operation.EMPTY);
+            return UsageMetrics.page(Json.read(minute, UsageReport.class));
+        } catch (IOException failed) {
+            LOG.debug("the metrics lack the history: {}", failed.getMessage());
+            return "";
+        }
+    }
+
     private String respond(String requestLine, DaemonContext daemon) {
         if (!requestLine.matches("GET /metrics[ ?].*")) {
             return StatusServer.response("404 Not Found", "The only page is /metrics.\n");
@@ -222,15 +235,9 @@ public final class StatusService implements DaemonService {
         try {
             if (page.isEmpty() || System.nanoTime() - pageNs > PAGE_LIFETIME_NS) {
                 PlatformSnapshot snapshot = daemon.snapshots().take();
-                String minute =
-                        daemon.pooled()
-                                .call(
-                                        snapshot.self(),
-                                        ApplicationQueries.LAST_MINUTE,
-                                        Operation.EMPTY);
                 page =
                         PlatformMetrics.page(snapshot, applications(daemon, snapshot))
-                                + UsageMetrics.page(Json.read(minute, UsageReport.class));
+                                + usage(daemon, snapshot);
                 pageNs = System.nanoTime();
             }
             return StatusServer.response("200 OK", page);

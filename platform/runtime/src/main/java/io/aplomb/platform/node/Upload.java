@@ -44,7 +44,9 @@ public record Upload(
             if (!send(archive.changesFrom(new byte[0], List.of()))) {
                 throw new IOException(
                         Archive.CHANGED
-                                + (artifact.isForBackup() ? "; if one was edited on this machine, run aplomb apply with the originals" : ""));
+                                + (artifact.isForBackup()
+                                        ? "; if one was edited on this machine, run aplomb apply with the originals"
+                                        : ""));
             }
         }
     }
