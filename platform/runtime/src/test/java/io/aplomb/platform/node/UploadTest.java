@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.AdminServer;
+import io.aplomb.host.rpc.Call;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.release.Archive;
@@ -22,8 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,23 +62,23 @@ class UploadTest {
         }
     }
 
+    /** Returns or fails only once the service has ended too. */
     private void uploadTo(MachineStreams.Service service) throws Exception {
-        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        CompletableFuture<Call> request = new CompletableFuture<>();
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                ExecutorService machine = Executors.newVirtualThreadPerTaskExecutor()) {
+            var _ =
+                    machine.submit(() -> {
+                        try (Socket socket = listener.accept()) {
+                            service.serve(request.get(), socket);
+                            return socket;
+                        }
+                    });
             upload(
                     new Operations().on(Releases.BASE, releases::base),
                     (_, call) -> {
-                        Socket near =
-                                new Socket(listener.getInetAddress(), listener.getLocalPort());
-                        Socket far = listener.accept();
-                        Thread.ofVirtual()
-                                .start(
-                                        new FutureTask<>(() -> {
-                                            try (far) {
-                                                service.serve(call, far);
-                                                return far;
-                                            }
-                                        }));
-                        return near;
+                        request.complete(call);
+                        return new Socket(listener.getInetAddress(), listener.getLocalPort());
                     });
         }
     }
