@@ -82,6 +82,7 @@ function tools() {
 
 function login() {
   return html`<main id="main" class="login"><form @submit=${logIn}><h1><img src="icon.svg" alt="" width="32" height="32">Aplomb</h1>
+    <input name="username" autocomplete="username" value="aplomb" hidden>
     <label class="field">${t('token')}<input name="token" type="password" autocomplete="current-password" required autofocus></label>
     ${loginError ? html`<p role="alert" class="trouble">${mark('down')}${loginError.message} ${loginError.advice}</p>` : nothing}
     <button class="primary">${t('log.in')}</button><p class="faint">${t('token.where')}</p></form></main>`;
