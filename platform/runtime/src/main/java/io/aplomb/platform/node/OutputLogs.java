@@ -29,7 +29,7 @@ final class OutputLogs implements AutoCloseable {
     private static final String SUFFIX = ".log";
 
     /** The least time between two updates, and therefore the precision of a line's time. */
-    private static final long PAUSE_MS = 100;
+    private static final long PAUSE_MS = 250;
 
     private final Path directory;
     private final LogArchive archive;
