@@ -49,23 +49,28 @@ public final class NativeCipher extends CipherSpi {
     }
 
     static Provider provider(AesGcm library) {
-        return new Provider("Aplomb", "1", "AES-GCM from OpenSSL") {
-            {
-                putService(
-                        new Service(
-                                this,
-                                "Cipher",
-                                TRANSFORMATION,
-                                NativeCipher.class.getName(),
-                                null,
-                                null) {
-                            @Override
-                            public Object newInstance(@Nullable Object unused) {
-                                return new NativeCipher(library);
-                            }
-                        });
-            }
-        };
+        return new OpenSsl(library);
+    }
+
+    private static final class OpenSsl extends Provider {
+        private static final long serialVersionUID = 1;
+
+        OpenSsl(AesGcm library) {
+            super("Aplomb", "1", "AES-GCM from OpenSSL");
+            putService(
+                    new Service(
+                            this,
+                            "Cipher",
+                            TRANSFORMATION,
+                            NativeCipher.class.getName(),
+                            null,
+                            null) {
+                        @Override
+                        public Object newInstance(@Nullable Object unused) {
+                            return new NativeCipher(library);
+                        }
+                    });
+        }
     }
 
     @Override
