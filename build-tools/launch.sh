@@ -38,7 +38,7 @@ daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:Min
   -XX:-ShrinkHeapInSteps -XX:NewRatio=5 -XX:CompileThresholdScaling=0.5 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
 
-# `status` ends before the optimizing compiler pays off. It reads many kinds of records from JSON, each only a few times, and
+# `status` and `plan` end before the optimizing compiler pays off. `status` reads many kinds of records from JSON, each only a few times, and
 # reflection through method handles would generate about 100 classes for them.
 status_options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true'
 
@@ -82,8 +82,11 @@ launch() {
   esac
   case ${1:-} in
     status) jvm_options="$jvm_options $status_options" ;;
-    plan | apply | machine | rebuild) jvm_options="$jvm_options $copying_options" ;;
+    plan) jvm_options="$jvm_options $copying_options -XX:TieredStopAtLevel=1" ;;
+    apply | machine | rebuild) jvm_options="$jvm_options $copying_options" ;;
   esac
+  # These load three times as many classes. In the usual cache, those would delay every other command.
+  case ${1:-} in plan | apply | machine | rebuild) [ ! -f "$caches/plan.aot" ] || cache=$caches/plan.aot ;; esac
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

@@ -23,6 +23,20 @@ listen web
     option httpchk
     server one 127.0.0.1:8081 check
 END
+mkdir "$state/web"
+echo training >"$state/web/index.html"
+cat >"$state/platform.yaml" <<END
+name: training
+machines: {first: 192.0.2.1, second: 192.0.2.2, third: 192.0.2.3}
+entry: {address: 192.0.2.100, tls: none}
+applications:
+  web: {files: web, build: make, release: make migrate, command: make serve, workers: {mail: {command: make mail}}}
+database: {engine: postgresql}
+valkey: {}
+files: {disk: /srv, mount: /srv/documents}
+backups: {to: /mnt/backups}
+alerts: none
+END
 # shellcheck disable=SC2046 # an option or nothing
 timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root-user) --net --pid --mount-proc --kill-child sh -euc '
   . "$1/launch.sh"
@@ -51,7 +65,13 @@ timeout --foreground -s KILL 180 unshare $([ "$(id -u)" = 0 ] || echo --map-root
   (aplomb config list)
   (aplomb status --full) || [ $? -lt 3 ]
   (aplomb status --json) || [ $? -lt 3 ]
-  "$jdk/bin/java" $jvm_options $usual_collector "-XX:AOTCacheOutput=$output/command.aot" -cp "$jar" io.aplomb.app.CommandTraining
+  train() (
+    cd "$etc/.." && cache=$output/$1.aot && shift
+    exec "$jdk/bin/java" $jvm_options $usual_collector "-XX:AOTCacheOutput=$cache" -cp "$jar" io.aplomb.app.CommandTraining "$@"
+  )
+  train plan "plan --offline" plan &
+  train command status "status --json" "pcs status" "db status" "config list" --help
+  wait $!
   kill "$daemon"
   wait "$daemon" || true # the JVM writes the cache when it exits
   test -s "$output/daemon.aot"

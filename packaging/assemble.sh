@@ -65,7 +65,7 @@ install_caches() {
   train_caches "$root" "$home/runtime" "$target/aplomb.jar"
   mv "$target/aplomb.jar" "$target/mariadb-java-client.jar" "$target"/startup-* "$home/"
   APLOMB_JAVA_OPTS=-XX:AOTMode=on "$tree/bin/aplomb" --version >/dev/null || fail "the start-up cache is not usable; see $target/training"
-  for name in proxy daemon watchdog command; do
+  for name in proxy daemon watchdog command plan; do
     cache=$(cache_directory "$home/aplomb.jar")/$name.aot
     if [ ! -f "$cache" ]; then
       echo "assemble.sh: warning: the $name has no start-up cache; see $target/training" >&2
