@@ -46,7 +46,8 @@ record PostgresqlWorkload(String node, Instance instance) {
 
     /**
      * Returns the options with which the server counts its statements. There are none if the
-     * administrator preloads libraries, or if the package with this one is not installed.
+     * administrator preloads libraries, or if the package with this one is not installed. Utility
+     * statements are not counted, because their texts can have passwords.
      */
     static List<String> startOptions(Installation installation)
             throws IOException, InterruptedException {
@@ -55,7 +56,11 @@ record PostgresqlWorkload(String node, Instance instance) {
                         .map(installation.programs()::resolveSibling)
                         .anyMatch(each -> Files.exists(each.resolve("pg_stat_statements.so")));
         return installed && installation.configured("shared_preload_libraries").isEmpty()
-                ? List.of("-c", "shared_preload_libraries=pg_stat_statements")
+                ? List.of(
+                        "-c",
+                        "shared_preload_libraries=pg_stat_statements",
+                        "-c",
+                        "pg_stat_statements.track_utility=off")
                 : List.of();
     }
 
