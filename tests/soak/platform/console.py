@@ -115,9 +115,10 @@ def machine_maintenance(browser):
         browser.command("dialog footer", "Begin maintenance")
         assert holder not in browser.text(".lane.addresses") and browser.primary() != holder
         assert f"aplomb maintain --end {holder}" in aplomb("maintain", "--lab")
-        browser.open("applications")
-        assert "a maintenance is in progress" in browser.command("main", "Restart", "Not done")
         aplomb("lab", "kill", holder)
+        browser.shows("2 of 3 up", ".lane.servers")
+        browser.open("applications")
+        browser.command("main", "Restart")
         aplomb("lab", "start", holder)
         browser.open("platform")
         browser.press(".machines", holder)

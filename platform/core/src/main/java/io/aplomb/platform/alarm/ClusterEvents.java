@@ -12,9 +12,11 @@ import java.util.function.Predicate;
  * failure, unless the {@link AlarmPolicy} reports that failure.
  *
  * @param maintained the machine whose turn it is in a maintenance
+ * @param isAdvancing whether that goes on by itself, rather than waiting for the administrator
  * @param hasAlarms tests whether the policy reports the failures of a resource
  */
-public record ClusterEvents(Optional<String> maintained, Predicate<String> hasAlarms) {
+public record ClusterEvents(
+        Optional<String> maintained, boolean isAdvancing, Predicate<String> hasAlarms) {
     /** The notices that the maintenance of a machine causes on any machine. */
     private static final Set<String> PLANNED =
             Set.of("switchover", "serving", "alone", "protected");
@@ -31,7 +33,7 @@ public record ClusterEvents(Optional<String> maintained, Predicate<String> hasAl
                     it.kind() == Incident.Kind.RESOURCE && hasAlarms.test(it.subject());
             case AlertEvent.NodeChanged it -> alert.incident() == 0 && isMaintained(it.node());
             case AlertEvent.ResourceNotice it ->
-                    (maintained.isPresent() && PLANNED.contains(it.kind()))
+                    (isAdvancing && PLANNED.contains(it.kind()))
                             || (isMaintained(it.node()) && PLANNED_ON_MACHINE.contains(it.kind()));
             case AlertEvent.Fenced _, AlertEvent.AttributeChanged _, AlertEvent.QuorumChanged _ ->
                     false;

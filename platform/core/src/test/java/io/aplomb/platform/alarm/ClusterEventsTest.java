@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterEventsTest {
     private static boolean omits(Optional<String> maintained, AlertEvent event, long incident) {
-        return new ClusterEvents(maintained, "web-n1-80"::equals)
+        return new ClusterEvents(maintained, maintained.isPresent(), "web-n1-80"::equals)
                 .omits(new AlertRecord(7, 1, event, incident));
     }
 
@@ -42,5 +42,10 @@ class ClusterEventsTest {
         assertThat(omits(n1, new AlertEvent.NodeChanged("n1", 1, false, false, "", Set.of()), 7))
                 .isFalse();
         assertThat(omits(Optional.empty(), notice("n2", "switchover"), 0)).isFalse();
+        assertThat(
+                        new ClusterEvents(n1, false, _ -> false)
+                                .omits(new AlertRecord(7, 1, notice("n2", "alone"), 0)))
+                .as("while the machine waits for its administrator")
+                .isFalse();
     }
 }

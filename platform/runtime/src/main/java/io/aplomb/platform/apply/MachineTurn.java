@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A machine's own part of a {@link Maintenance}. Each stage can be repeated, so the next daemon
@@ -113,7 +114,7 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 OTHERS_LIMIT,
                 state,
                 () ->
-                        shortfall(machine)
+                        shortfall(other -> !other.equals(machine))
                                 .map(text -> "the others could not do without it: " + text));
         PlatformSnapshot snapshot = cluster.snapshot();
         if (Health.volume(snapshot).isPresent()) {
@@ -215,7 +216,10 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
                 RETURN_LIMIT,
                 state,
                 () -> {
-                    Optional<String> problem = shortfall("");
+                    // No machine follows a manual turn, so another's problem need not hold it up.
+                    Optional<String> problem =
+                            shortfall(each ->
+                                    !state.isManual() || each.isEmpty() || each.equals(machine));
                     if (problem.isPresent()) {
                         completeSinceMs.set(cluster.nowMs());
                         return problem;
@@ -248,10 +252,10 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
         return node(machine).filter(NodeStatus::witness).isPresent();
     }
 
-    /** Returns the first part that is out of service, other than those of one machine. */
-    private Optional<String> shortfall(String ignored) throws IOException {
+    /** Returns the first part that is out of service, among those whose machine passes a test. */
+    private Optional<String> shortfall(Predicate<String> counts) throws IOException {
         return Health.unplannedShortfalls(cluster.snapshot(), new Observer(cluster).cib()).stream()
-                .filter(problem -> ignored.isEmpty() || !problem.machine().equals(ignored))
+                .filter(problem -> counts.test(problem.machine()))
                 .map(PlatformProblem::text)
                 .findFirst();
     }

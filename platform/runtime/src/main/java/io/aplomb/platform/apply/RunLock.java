@@ -92,20 +92,18 @@ public final class RunLock implements AutoCloseable {
                         holder.description() + "; wait until it has ended");
             }
         }
-        // The daemons carry out a maintenance, so its own state is its lock.
+        // The daemons carry out a maintenance, so its own state is its lock. A machine that waits
+        // for its administrator is like any other that is away.
         Optional<Maintenance> maintenance =
                 send(machines, machine -> machine.maintenance().state())
-                        .filter(Maintenance::isActive);
+                        .filter(state -> state.isActive() && !state.isHeld());
         if (maintenance.isPresent()) {
             release(machines);
             throw CallFailedException.refused(
-                    "a maintenance is in progress since %s, now on %s; to follow it: aplomb maintain; to end it: aplomb maintain %s"
+                    "a maintenance is in progress since %s, now on %s; to follow it: aplomb maintain; to end it: aplomb maintain --cancel"
                             .formatted(
                                     JobReport.time(maintenance.get().startMs()),
-                                    maintenance.get().machine(),
-                                    maintenance.get().isHeld()
-                                            ? "--end " + maintenance.get().machine()
-                                            : "--cancel"));
+                                    maintenance.get().machine()));
         }
         if (!DURING_A_RESTORE.contains(own.command())
                 && send(machines, machine -> machine.read(RunValue.RESTORE)).isUnfinished()) {

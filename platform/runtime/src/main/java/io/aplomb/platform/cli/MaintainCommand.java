@@ -61,6 +61,7 @@ final class MaintainCommand {
             return;
         }
         try (RunLock _ = cluster.lock("maintain")) {
+            requireNoneHeld(last);
             requireMovablePrimary();
             commit(desired, last, order(desired, command, reboot, paths));
         }
@@ -73,6 +74,11 @@ final class MaintainCommand {
             return;
         }
         try (RunLock _ = cluster.lock("maintain")) {
+            requireNoneHeld(last);
+            if (!cluster.local().canStore(RunValue.HELD_RELEASES)) {
+                throw new IOException(
+                        "a machine has an earlier version of Aplomb; finish the upgrade");
+            }
             PlatformSnapshot snapshot = cluster.snapshot();
             Desired desired = applied(snapshot);
             Maintenance.Order order = manualOrder(desired, snapshot, machine);
@@ -94,12 +100,25 @@ final class MaintainCommand {
         PlatformSnapshot snapshot = cluster.snapshot();
         Maintenance.Order order = manualOrder(applied(snapshot), snapshot, machine);
         Optional<Maintenance> last = cluster.local().maintenance().state();
-        if (last.filter(it -> isBeforeReturn(it, machine)).isPresent()) {
-            replace(last, last.orElseThrow().returning());
-        } else if (last.filter(it -> isManual(it, machine)).isEmpty()) {
-            try (RunLock _ = cluster.lock("maintain")) {
-                replace(last, Maintenance.of(System.currentTimeMillis(), order).returning());
+        if (last.filter(it -> isManual(it, machine) && !isBeforeReturn(it, machine)).isPresent()) {
+            return;
+        }
+        try (RunLock _ = cluster.lock("maintain")) {
+            Optional<Maintenance> own = last.filter(it -> it.isHeld() && isManual(it, machine));
+            if (own.isEmpty()) {
+                requireNoneHeld(last);
             }
+            replace(
+                    last,
+                    own.orElse(Maintenance.of(System.currentTimeMillis(), order)).returning());
+        }
+    }
+
+    private static void requireNoneHeld(Optional<Maintenance> last) throws IOException {
+        if (last.filter(Maintenance::isHeld).isPresent()) {
+            throw new IOException(
+                    "%1$s is in maintenance; to return it: aplomb maintain --end %1$s; if it is gone: aplomb maintain --cancel"
+                            .formatted(last.orElseThrow().machine()));
         }
     }
 
@@ -133,7 +152,9 @@ final class MaintainCommand {
                         .sorted(Comparator.comparing(name -> !name.equals(machine)))
                         .toList();
         if (!machines.contains(machine)) {
-            throw new IOException(machine + " does not answer; start it, and repeat the command");
+            throw new IOException(
+                    "%1$s does not answer; start it, and repeat the command, or run: aplomb machine replace %1$s"
+                            .formatted(machine));
         } else if (machines.size() == 1) {
             throw new IOException("no other machine could serve meanwhile");
         }

@@ -13,7 +13,10 @@ public final class PlatformScreen implements AlertScreen {
     @Override
     public boolean omits(ClusterState state, AlertRecord alert) {
         return PlatformService.isApplied(state)
-                && new ClusterEvents(MaintenanceService.machine(state), id -> hasAlarms(state, id))
+                && new ClusterEvents(
+                                MaintenanceService.machine(state),
+                                MaintenanceService.isAdvancing(state),
+                                id -> hasAlarms(state, id))
                         .omits(alert);
     }
 

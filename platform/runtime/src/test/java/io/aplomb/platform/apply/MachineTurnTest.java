@@ -1,6 +1,7 @@
 package io.aplomb.platform.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.drill.Report;
@@ -209,8 +210,7 @@ class MachineTurnTest {
         assertThat(cluster.log)
                 .containsSubsequence("db switchover n2", "node standby n1 --wait=300");
         assertThat(cluster.standby).containsExactly("n1");
-        assertThatThrownBy(() -> platform.apply(FakePlatform.FILE))
-                .hasMessageContaining("to end it: aplomb maintain --end n1");
+        assertThatCode(() -> cluster.lock("app rollback").close()).doesNotThrowAnyException();
 
         cluster.maintenance = Optional.of(held.returning());
         Maintenance ended = run(held.returning());
