@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -324,7 +325,7 @@ public final class Extraction {
                 each.get();
             }
         } catch (ExecutionException failed) {
-            throw new IOException(failed.getCause().getMessage(), failed);
+            throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
         }
     }
 
