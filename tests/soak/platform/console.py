@@ -116,7 +116,8 @@ def machine_maintenance(browser):
         assert holder not in browser.text(".lane.addresses") and browser.primary() != holder
         assert f"aplomb maintain --end {holder}" in aplomb("maintain", "--lab")
         aplomb("lab", "kill", holder)
-        browser.shows("2 of 3 up", ".lane.servers")
+        browser.open("platform")
+        browser.shows(f"{holder} is offline", ".problems")
         browser.open("applications")
         browser.command("main", "Restart")
         aplomb("lab", "start", holder)

@@ -255,6 +255,12 @@ public final class Health {
                                 instance.isFileServer() || Definition.isHeld(cib, instance.id()));
     }
 
+    /** Returns the ways on for a change that a machine in standby prevents. */
+    public static String standbyAdvice(String machine) {
+        return "%1$s is in standby; turn it off, or return it to service: aplomb maintain --end %1$s"
+                .formatted(machine);
+    }
+
     /** Returns what keeps the cluster from working with all machines; empty if nothing does. */
     public static Optional<String> clusterProblem(Platform platform, PlatformSnapshot snapshot) {
         List<String> absent =

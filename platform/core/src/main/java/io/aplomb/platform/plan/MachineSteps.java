@@ -161,6 +161,8 @@ record MachineSteps(Draft draft) {
             draft.obstacles.add(
                     "%s has the address %s in the cluster, and %s in the file"
                             .formatted(name, machine.address(), platform().address(name)));
+        } else if (changing && machine != null && node.state() == NodeState.STANDBY) {
+            draft.obstacles.add(Health.standbyAdvice(name));
         } else if (changing
                 && !draft.isOffline(name)
                 && (machine == null || node.state() != NodeState.ONLINE)) {

@@ -1,5 +1,6 @@
 package io.aplomb.platform.apply;
 
+import io.aplomb.api.platform.ClusterOverview.NodeState;
 import io.aplomb.api.platform.PlatformSnapshot;
 import io.aplomb.cluster.controller.FormerSecrets;
 import io.aplomb.cluster.controller.SecretReferences;
@@ -207,6 +208,13 @@ public record Rollout(Cluster cluster, String application, Consumer<String> out)
 
         Element cib = new Observer(cluster).cib();
         for (Instance each : Instance.of(cib, application)) {
+            if (Optional.ofNullable(snapshot.cluster()).stream()
+                    .flatMap(overview -> overview.nodes().stream())
+                    .anyMatch(node ->
+                            node.name().equals(each.machine())
+                                    && node.state() == NodeState.STANDBY)) {
+                throw new IOException(Health.standbyAdvice(each.machine()));
+            }
             if (Definition.isHeld(cib, each.id())
                     || !(each.machine().isEmpty()
                             || Health.isOnline(snapshot, each.machine())

@@ -178,7 +178,7 @@ class PasswordRotationTest {
         cluster.standby.add("n2");
         cluster.log.clear();
 
-        assertThatThrownBy(() -> rotate(false)).hasMessageContaining("neither online nor offline");
+        assertThatThrownBy(() -> rotate(false)).hasMessageContaining("n2 is in standby");
 
         assertThat(cluster.log).isEmpty();
     }

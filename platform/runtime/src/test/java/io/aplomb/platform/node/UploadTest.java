@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -84,7 +85,9 @@ class UploadTest {
     }
 
     private void uploadToReleases() throws Exception {
-        uploadTo(ReleaseTransfer.services(releases).get(ReleaseTransfer.UPLOAD.name()));
+        uploadTo(
+                Objects.requireNonNull(
+                        ReleaseTransfer.services(releases).get(ReleaseTransfer.UPLOAD.name())));
     }
 
     @Test
