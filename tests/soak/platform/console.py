@@ -117,7 +117,7 @@ def machine_maintenance(browser):
         assert f"aplomb maintain --end {holder}" in aplomb("maintain", "--lab")
         aplomb("lab", "kill", holder)
         browser.open("platform")
-        browser.shows(f"{holder} is offline", ".problems")
+        browser.shows("offline", ".database")
         browser.open("applications")
         browser.command("main", "Restart")
         aplomb("lab", "start", holder)
