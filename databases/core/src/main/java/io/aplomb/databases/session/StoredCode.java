@@ -52,7 +52,8 @@ public record StoredCode(String hidden, String listable, boolean foreignTables) 
 
     /**
      * The query for the components. It needs a search path with only the system's schemas, and
-     * PostgreSQL 13 or later. Objects below OID 16384 belong to the server.
+     * PostgreSQL 13 or later. Objects below OID 16384 belong to the server. The verification calls
+     * amcheck without its extension.
      */
     public static final String QUERY =
             """
@@ -65,7 +66,8 @@ public record StoredCode(String hidden, String listable, boolean foreignTables) 
                   CASE prosrc WHEN '' THEN pg_get_functiondef(p.oid) ELSE prosrc END
                   || ' ' || pg_get_function_arguments(p.oid) END
                 FROM pg_proc p JOIN pg_language l ON l.oid = prolang
-                WHERE p.oid >= 16384 AND NOT (lanname = 'c' AND p.oid IN (
+                WHERE p.oid >= 16384 AND NOT (lanname = 'c' AND probin = '$libdir/amcheck')
+                  AND NOT (lanname = 'c' AND p.oid IN (
                         SELECT objid FROM pg_depend JOIN pg_extension e ON e.oid = refobjid
                         WHERE classid = 'pg_proc'::regclass AND refclassid = 'pg_extension'::regclass
                           AND deptype = 'e' AND extname = ANY (%5$s::name[])))

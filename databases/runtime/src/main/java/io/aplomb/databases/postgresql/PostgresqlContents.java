@@ -56,6 +56,10 @@ final class PostgresqlContents implements Contents {
      */
     private static final String CHECK_INDEX = "information_schema.aplomb_check_index";
 
+    static final String CREATE_CHECK =
+            "CREATE FUNCTION %s(regclass, boolean) RETURNS void AS '$libdir/amcheck', 'bt_index_check' LANGUAGE C STRICT"
+                    .formatted(CHECK_INDEX);
+
     private static final String HAS_CHECK =
             "to_regprocedure('%s(regclass, boolean)') IS NOT NULL".formatted(CHECK_INDEX);
 
@@ -99,12 +103,11 @@ final class PostgresqlContents implements Contents {
                         && !database.equals("template1")) {
                     monitor.execute(
                             """
-                            CREATE FUNCTION %1$s(regclass, boolean) RETURNS void
-                                AS '$libdir/amcheck', 'bt_index_check' LANGUAGE C STRICT;
+                            %3$s;
                             REVOKE ALL ON FUNCTION %1$s FROM PUBLIC;
                             GRANT EXECUTE ON FUNCTION %1$s TO %2$s
                             """
-                                    .formatted(CHECK_INDEX, role));
+                                    .formatted(CHECK_INDEX, role, CREATE_CHECK));
                 }
             }
         }

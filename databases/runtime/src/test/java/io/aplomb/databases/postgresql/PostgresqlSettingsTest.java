@@ -313,6 +313,7 @@ final class PostgresqlSettingsTest {
                 primary().instance().connect(Session.MONITOR, "app", Session.TIMEOUT)) {
             session.execute(
                     "BEGIN; CREATE EXTENSION pgcrypto SCHEMA public; CREATE EXTENSION \"uuid-ossp\" SCHEMA public");
+            session.execute(PostgresqlContents.CREATE_CHECK.replace("CREATE", "CREATE OR REPLACE"));
             assertThat(StoredCode.of(session.row(StoredCode.QUERY)::get).hidden()).isEmpty();
             session.execute("CREATE EXTENSION isn SCHEMA public");
             assertThat(StoredCode.of(session.row(StoredCode.QUERY)::get).hidden())
