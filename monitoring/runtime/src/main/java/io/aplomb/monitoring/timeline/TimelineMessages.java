@@ -129,6 +129,10 @@ final class TimelineMessages {
             return format("outage.unmeasured");
         }
         String duration = duration(outage.get().ms().getAsLong() * NS_PER_MS);
+        // Other instances may have served the clients meanwhile.
+        if (outage.get().kind() == EventKind.RESOURCE_FAILED) {
+            return format("outage.resource", outage.get().subject(), duration);
+        }
         String summaryText = format("outage.short", duration);
         return outage.get().measured() ? summaryText : format("outage.estimated", summaryText);
     }
