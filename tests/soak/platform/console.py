@@ -147,6 +147,19 @@ def rollback(browser):
     assert re.search(r"yes +\S+@console", aplomb("app", "releases", "--lab"))
 
 
+def release_during_maintenance(browser):
+    aplomb("maintain", "--lab", "--begin", "node3")
+    aplomb("lab", "kill", "node3")
+    browser.open("platform")
+    browser.shows("offline", ".database")
+    with open("web/later", "w", encoding="utf-8") as file:
+        file.write("a release that node3 misses")
+    aplomb("apply", "--lab")
+    aplomb("lab", "start", "node3")
+    assert "node3 is in service" in aplomb("maintain", "--lab", "--end", "node3")
+    browser.shows("3 of 3 up", ".lane.servers")
+
+
 def maintenance_page(browser):
     browser.open("applications")
     browser.command("main", "Show maintenance page")
@@ -232,7 +245,7 @@ def use(browser):
     url, token = re.search(r"(http://127.0.0.1:\d+/) is the console; its token for this run: (\S+)", aplomb("lab", "status")).groups()
     browser.resize(1280, 900)
     browser.call("/url", {"url": f"{url}#log-in={token}"})
-    for step in names, statements, machine_maintenance, restart, rollback, maintenance_page, switchover, generated_file, lost_machine, every_page, backup, viewer:
+    for step in names, statements, machine_maintenance, restart, rollback, release_during_maintenance, maintenance_page, switchover, generated_file, lost_machine, every_page, backup, viewer:
         if STEPS and step.__name__ not in STEPS:
             continue
         print("==", step.__name__, flush=True)

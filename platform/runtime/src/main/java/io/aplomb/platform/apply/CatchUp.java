@@ -25,13 +25,18 @@ public record CatchUp(Cluster cluster, String machine) {
         void fetch(String from, Artifact artifact) throws IOException, InterruptedException;
     }
 
+    /** Returns the name under which it holds the lock. */
+    static String command(String machine) {
+        return "daemon (updating %s)".formatted(machine);
+    }
+
     /**
      * Gets what the current versions need, lets the applications run, and then gets the earlier
      * versions for {@code app rollback}. The lock keeps {@code apply} from building at the same
      * time.
      */
     public void run(Transfer transfer) throws IOException, InterruptedException {
-        try (RunLock _ = cluster.lock("daemon (updating %s)".formatted(machine))) {
+        try (RunLock _ = cluster.lock(command(machine))) {
             MachineClient local = cluster.local();
             Backlog backlog = local.read(RunValue.BACKLOG);
             Set<String> inUse = Artifact.digestsIn(local.state().cib());

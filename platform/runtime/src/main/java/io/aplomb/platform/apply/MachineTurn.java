@@ -16,6 +16,7 @@ import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.maintenance.Maintenance;
 import io.aplomb.platform.maintenance.Maintenance.Stage;
 import io.aplomb.platform.model.SharedFiles;
+import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.ClusterChange;
 import io.aplomb.platform.plan.Health;
 import java.io.IOException;
@@ -207,6 +208,13 @@ public record MachineTurn(Cluster cluster, Host host, Consumer<String> progress)
         if (!isWitness(machine)) {
             cluster.change(new ClusterChange.Standby(machine, false));
         }
+        await(
+                RETURN_LIMIT,
+                state,
+                () ->
+                        Backlog.isAway(cluster.snapshot(), new Observer(cluster).cib(), machine)
+                                ? Optional.of("it lacks releases that it has missed")
+                                : Optional.empty());
         for (Instance each : instances(machine)) {
             new Instances(cluster, progress).resume(each);
         }

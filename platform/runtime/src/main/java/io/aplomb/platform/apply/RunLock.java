@@ -96,7 +96,7 @@ public final class RunLock implements AutoCloseable {
         // for its administrator is like any other that is away.
         Optional<Maintenance> maintenance =
                 send(machines, machine -> machine.maintenance().state())
-                        .filter(state -> state.isActive() && !state.isHeld());
+                        .filter(state -> state.isActive() && !state.isHeld() && !awaitsThis(state));
         if (maintenance.isPresent()) {
             release(machines);
             throw CallFailedException.refused(
@@ -120,6 +120,12 @@ public final class RunLock implements AutoCloseable {
         renewedMs = session.nowMs();
         sites.add(new Site(machines, renewals));
         renewals.start();
+    }
+
+    /** A machine that returns to service first gets the releases that it has missed. */
+    private boolean awaitsThis(Maintenance state) {
+        return state.stage() == Maintenance.Stage.RETURNING
+                && own.command().equals(CatchUp.command(state.machine()));
     }
 
     private boolean isOwn(LockHolder run) {

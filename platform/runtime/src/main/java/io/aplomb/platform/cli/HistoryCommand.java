@@ -44,7 +44,10 @@ record HistoryCommand(DaemonCluster cluster, PrintStream out) {
                                 .call(machine, ApplicationQueries.HISTORY, period),
                         UsageReport.class);
         for (String name : command.operands()) {
-            if (!report.series().isEmpty() && !report.names().contains(name)) {
+            if (!report.series().isEmpty()
+                    && !report.names().contains(name)
+                    && cluster.snapshot().machines().stream()
+                            .noneMatch(each -> each.name().equals(name))) {
                 throw new IOException(
                         "this period has no machine, application or database '%s'; %s"
                                 .formatted(

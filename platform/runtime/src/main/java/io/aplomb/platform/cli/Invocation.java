@@ -43,8 +43,23 @@ public record Invocation(
     /** The commands for which the platform file only has the addresses of the machines. */
     private static final Set<String> OTHERS =
             Set.of(
-                    "app", "status", "top", "logs", "doctor", "report", "db", "volume", "mirror",
-                    "backup", "restore", "history", "site", "secret", "console", "ssh-key");
+                    "app",
+                    "status",
+                    "top",
+                    "logs",
+                    "doctor",
+                    "report",
+                    "db",
+                    "volume",
+                    "mirror",
+                    "backup",
+                    "restore",
+                    "history",
+                    "availability",
+                    "site",
+                    "secret",
+                    "console",
+                    "ssh-key");
 
     /** The commands of pcs that the status advises or an operator has, which work through ssh. */
     private static final Map<String, Set<String>> ADVISED =

@@ -43,7 +43,7 @@ final class PlatformFacts {
         for (String set : SetStore.names(state)) {
             facts.add(new Mark(0, Mark.Kind.PRIMARY, set, new SetStore(node, set).set().primary()));
         }
-        MaintenanceService.machine(state)
+        MaintenanceService.leaving(state)
                 .ifPresent(machine -> facts.add(new Mark(0, Mark.Kind.MAINTENANCE, machine, "")));
         for (Alarm it : AlarmService.read(state).alarms()) {
             facts.add(new Mark(it.raisedMs(), Mark.Kind.ALARM, it.subject(), it.text()));

@@ -72,6 +72,13 @@ public final class MaintenanceService implements DaemonService {
         return TYPE.read(state, NAME).filter(Maintenance::isActive).map(Maintenance::machine);
     }
 
+    /** Returns the machine that a maintenance has begun to take out of service. */
+    public static Optional<String> leaving(ClusterState state) {
+        return TYPE.read(state, NAME)
+                .filter(it -> it.stage().compareTo(Maintenance.Stage.RETURNING) < 0)
+                .map(Maintenance::machine);
+    }
+
     private static void events(Maintenance before, Maintenance after, ValueEvents events) {
         String machines = String.join(", ", after.maintained());
         // The creation of a value has no events, so the first turn reports the start.

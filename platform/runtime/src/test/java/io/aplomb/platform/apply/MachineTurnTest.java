@@ -213,6 +213,10 @@ class MachineTurnTest {
         assertThatCode(() -> cluster.lock("app rollback").close()).doesNotThrowAnyException();
 
         cluster.maintenance = Optional.of(held.returning());
+        assertThatCode(() -> cluster.lock(CatchUp.command("n1")).close())
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> cluster.lock("apply"))
+                .hasMessageContaining("a maintenance is in progress");
         Maintenance ended = run(held.returning());
 
         assertThat(ended.failure()).isEmpty();
