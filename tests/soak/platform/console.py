@@ -108,6 +108,13 @@ def statements(browser):
     browser.press("dialog header", "✕")
 
 
+def turn_off(machine):
+    """Returns once the cluster knows of it."""
+    aplomb("lab", "kill", machine)
+    other = next(each for each in MACHINES if each != machine)
+    until(f"loss of {machine}", lambda: f"Offline: {machine}" in aplomb("lab", "exec", other, "aplomb", "pcs", "status", "nodes"))
+
+
 def machine_maintenance(browser):
     holder = re.search(r"Held by (node.)", browser.text(".lane.addresses"))[1]
     with no_request_fails():
@@ -115,9 +122,7 @@ def machine_maintenance(browser):
         browser.command("dialog footer", "Begin maintenance")
         assert holder not in browser.text(".lane.addresses") and browser.primary() != holder
         assert f"aplomb maintain --end {holder}" in aplomb("maintain", "--lab")
-        aplomb("lab", "kill", holder)
-        browser.open("platform")
-        browser.shows("offline", ".database")
+        turn_off(holder)
         browser.open("applications")
         browser.command("main", "Restart")
         aplomb("lab", "start", holder)
@@ -149,14 +154,13 @@ def rollback(browser):
 
 def release_during_maintenance(browser):
     aplomb("maintain", "--lab", "--begin", "node3")
-    aplomb("lab", "kill", "node3")
-    browser.open("platform")
-    browser.shows("offline", ".database")
+    turn_off("node3")
     with open("web/later", "w", encoding="utf-8") as file:
         file.write("a release that node3 misses")
     aplomb("apply", "--lab")
     aplomb("lab", "start", "node3")
     assert "node3 is in service" in aplomb("maintain", "--lab", "--end", "node3")
+    browser.open("platform")
     browser.shows("3 of 3 up", ".lane.servers")
 
 

@@ -558,9 +558,7 @@ final class FakeCluster implements Cluster {
     @Override
     public void upload(String machine, Archive archive, Artifact artifact, Consumer<String> lines)
             throws IOException {
-        if (offline.contains(machine)) {
-            throw CallFailedException.unavailable(machine + " does not answer");
-        }
+        var _ = machine(machine).system(); // fails if it is offline
         new FakeMember(this, machine).unpack(artifact.digest());
     }
 
