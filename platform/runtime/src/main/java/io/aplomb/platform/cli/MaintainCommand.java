@@ -39,6 +39,11 @@ final class MaintainCommand {
     /** The time for which the local daemon may be away, as in an upgrade of its package. */
     private static final Duration SILENCE_LIMIT = Duration.ofMinutes(5);
 
+    /**
+     * The time for which the end of a maintenance waits for a machine that has just been started.
+     */
+    private static final Duration BOOT_LIMIT = Duration.ofMinutes(1);
+
     private final Cluster cluster;
     private final PrintStream out;
     private String shown = "";
@@ -97,6 +102,15 @@ final class MaintainCommand {
 
     /** Returns a machine to service, also after a maintenance that has failed, or a standby. */
     void end(String machine) throws IOException, InterruptedException {
+        var _ =
+                cluster.poll(
+                        BOOT_LIMIT,
+                        () ->
+                                cluster.snapshot().machines().stream()
+                                        .filter(each ->
+                                                each.name().equals(machine) && !each.reachable())
+                                        .map(_ -> machine + " does not answer")
+                                        .findFirst());
         PlatformSnapshot snapshot = cluster.snapshot();
         Maintenance.Order order = manualOrder(applied(snapshot), snapshot, machine);
         Optional<Maintenance> last = cluster.local().maintenance().state();
