@@ -61,7 +61,9 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
         Base base = examine(copy, whole.sizeBytes());
         try {
             assemble(
-                    bundle.changesFrom(base.entries().toArray(), List.of()),
+                    base.entries().length() == 0
+                            ? whole
+                            : bundle.changesFrom(base.entries().toArray(), List.of()),
                     copy,
                     base.blocks().toArray());
         } catch (IOException failed) {
