@@ -94,7 +94,7 @@ export function confirm(options) {
     ${options.consequences.filter(Boolean).map(text => html`<p>${text}</p>`)}
     ${options.fields?.() ?? nothing}${output(lines)}
     ${refusal ? html`<p role="alert" class="trouble lines">${mark('down')}${refusal}</p>` : nothing}`, html`
-    <button type="button" ?data-first=${options.danger} @click=${close}>${t(working ? 'close' : 'cancel')}</button>
+    <button type="button" ?data-first=${options.danger} @click=${close}>${t(working ? 'hide' : 'cancel')}</button>
     <button class=${options.danger ? 'danger' : 'primary'} ?data-first=${!options.danger && !options.fields} aria-disabled=${working}>
       ${working ? t('working') : options.verb}</button>`)}</form>`);
 }
