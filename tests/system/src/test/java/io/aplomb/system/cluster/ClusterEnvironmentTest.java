@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @RunsClusters
-@Order(6)
+@Order(8)
 class ClusterEnvironmentTest {
     private static final long DAY_S = 86_400;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @RunsClusters
-@Order(2)
+@Order(4)
 class ClusterFailureTest {
     /** Long enough for the silence timeout and the lease to expire. */
     private static final long BEYOND_LEASE_MS = 3_500;

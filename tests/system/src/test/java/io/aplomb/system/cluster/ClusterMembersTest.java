@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @RunsClusters
-@Order(4)
+@Order(5)
 class ClusterMembersTest {
     @TempDir private static Path directory;
 

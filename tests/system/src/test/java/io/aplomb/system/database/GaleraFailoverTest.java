@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests two Galera servers with an arbitrator on a witness. */
 @RunsClusters
-@Order(7)
+@Order(9)
 class GaleraFailoverTest {
     private static final String CREATE =
             "CREATE TABLE IF NOT EXISTS numbered (id bigint AUTO_INCREMENT PRIMARY KEY)";

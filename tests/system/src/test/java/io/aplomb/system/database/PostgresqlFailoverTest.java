@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a set of Debian's plain PostgreSQL servers. The soak tests have the slower scenarios. */
 @RunsClusters
-@Order(8)
+@Order(10)
 class PostgresqlFailoverTest {
     @TempDir private Path directory;
 

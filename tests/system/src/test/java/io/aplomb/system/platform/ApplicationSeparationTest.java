@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.linux.ControlGroup;
 import io.aplomb.system.RunsClusters;
 import io.aplomb.testkit.Polling;
-import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -23,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests what one application of a platform, and a client, can get at. The same lab then runs the
- * {@link LaptopSteps} and the {@link RehearsalSteps}, and is maintained, lost and rebuilt.
+ * {@link LaptopSteps}, and is maintained, lost and rebuilt.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -42,16 +40,9 @@ class ApplicationSeparationTest {
     @BeforeAll
     @Timeout(600)
     void build(@TempDir Path directory) throws Exception {
-        List.of("psql", "glusterd", "restic", "sshd").forEach(RequiredTool::path);
         lab = new PlatformLab(directory);
         platform = new SeparatedApplications(lab, directory);
-        lab.must(
-                """
-                cp -r separation/. .
-                echo 'backups: {to: "sftp:backup@vault.example.org:/backups", credentials: vault}' >>platform.yaml
-                echo 'alerts: {mail: ops@example.org}' >>platform.yaml
-                aplomb lab up platform.yaml --keep backups,alerts
-                """);
+        platform.startWithBackups();
     }
 
     @AfterAll
@@ -79,18 +70,6 @@ class ApplicationSeparationTest {
 
     @Test
     @Order(3)
-    void rehearsal_reportsLocksAndARemovedColumn() throws Exception {
-        new RehearsalSteps(lab, platform).rehearse();
-    }
-
-    @Test
-    @Order(4)
-    void refresh_givesStagingMaskedData() throws Exception {
-        new RehearsalSteps(lab, platform).refresh();
-    }
-
-    @Test
-    @Order(5)
     void maintain_runsItsCommandOnEachMachine() throws Exception {
         String maintain = "aplomb maintain -- sh -c \"hostname >>$PWD/patched\"";
         assertThat(lab.must(lab.on("n1", maintain))).contains("Maintained 3 machines");
@@ -107,7 +86,7 @@ class ApplicationSeparationTest {
     }
 
     @Test
-    @Order(6)
+    @Order(4)
     void allMachinesLost_rebuildRestoresTheDatabaseTheFilesAndTheSecrets() throws Exception {
         platform.as(
                 "payroll",
@@ -158,14 +137,14 @@ class ApplicationSeparationTest {
     }
 
     @Test
-    @Order(7)
+    @Order(5)
     void passwordChangedByHand_isReportedByDbStatus() throws Exception {
         platform.checkChangedPassword(PSQL, "ALTER ROLE payroll PASSWORD 'other'");
     }
 
     /** This test is the last, because it stops an instance. */
     @Test
-    @Order(7)
+    @Order(5)
     void intruder_cannotTakeTheFreePortOfAnotherProgram() throws Exception {
         checkPorts(platform);
     }

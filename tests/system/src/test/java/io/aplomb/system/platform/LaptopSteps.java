@@ -32,7 +32,7 @@ record LaptopSteps(PlatformLab lab, Path directory) {
         assertThat(lab.must("aplomb app releases payroll --lab")).contains("RELEASE");
         assertThat(lab.must("cd /; aplomb db status --lab")).contains("n1", "n2");
         assertThat(lab.must("aplomb volume heal --lab")).contains("files");
-        lab.must(START_SSHD.formatted(RequiredTool.path("ssh"), RequiredTool.path("sshd")));
+        startSshd();
 
         assertThat(lab.must(onLaptop("aplomb status") + " || test $? = 1"))
                 .contains(
@@ -50,6 +50,10 @@ record LaptopSteps(PlatformLab lab, Path directory) {
         checkReport();
         checkInterruption();
         checkDatabaseGuide();
+    }
+
+    void startSshd() throws Exception {
+        lab.must(START_SSHD.formatted(RequiredTool.path("ssh"), RequiredTool.path("sshd")));
     }
 
     String onLaptop(String script) throws Exception {

@@ -2,8 +2,10 @@ package io.aplomb.system.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.RequiredTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** The lab of tests/soak/platform/separation, whose two applications run any shell command. */
 record SeparatedApplications(PlatformLab lab, Path directory) {
@@ -26,6 +28,18 @@ record SeparatedApplications(PlatformLab lab, Path directory) {
         } finally {
             lab.printLogsAndRemove();
         }
+    }
+
+    /** Builds the platform, with backups and alerts that stay in its lab. */
+    void startWithBackups() throws Exception {
+        List.of("psql", "glusterd", "restic", "sshd").forEach(RequiredTool::path);
+        lab.must(
+                """
+                cp -r separation/. .
+                echo 'backups: {to: "sftp:backup@vault.example.org:/backups", credentials: vault}' >>platform.yaml
+                echo 'alerts: {mail: ops@example.org}' >>platform.yaml
+                aplomb lab up platform.yaml --keep backups,alerts
+                """);
     }
 
     /** Returns the output and the errors of a command that an application runs on n1. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * short random drill.
  */
 @RunsClusters
-@Order(9)
+@Order(3)
 @Isolated("its three machines need both processors")
 @Timeout(1200)
 class WordPressTest {

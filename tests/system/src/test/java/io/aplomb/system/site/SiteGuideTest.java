@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the examples of docs/guides/sites-cluster.md, and then cuts the link between the sites. */
 @RunsClusters
-@Order(3)
+@Order(6)
 class SiteGuideTest {
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the life of a GlusterFS volume on two servers and a witness, while files are written. */
 @RunsClusters
-@Order(5)
+@Order(7)
 class VolumeTest {
     @Test
     void volume_createdDamagedAndRemoved_losesNoFile(@TempDir Path directory) throws Exception {
