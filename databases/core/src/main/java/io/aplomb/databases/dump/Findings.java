@@ -44,12 +44,14 @@ final class Findings {
         database = name;
     }
 
-    /** Returns the summary, or fails if the dump is incomplete. */
+    /**
+     * Returns the summary, or fails if the dump is incomplete. That of an empty database is not.
+     */
     DumpSummary summary(long sizeBytes) throws IOException {
         if (hasHeader && !hasTrailer) {
             throw new IOException(
                     "the dump is incomplete, because its last comment is missing; make or copy it again");
-        } else if (tables.isEmpty()) {
+        } else if (tables.isEmpty() && !(hasHeader && rows.isEmpty())) {
             throw new IOException(
                     "the dump creates no table; it must have the schema and the data");
         }

@@ -76,6 +76,12 @@ public final class DatabaseImport {
             throws CommandFailure, IOException, InterruptedException {
         access.discardImport(login.set());
         Examined examined = examine(source);
+        if (examined.summary().tables().isEmpty()
+                && !ClientProcess.lines(client.load(), client.listTables()).isEmpty()) {
+            throw new IOException(
+                    "the dump creates no table, and would only delete those of "
+                            + login.database());
+        }
         requireConsent(check(examined), consent);
         DumpSummary loaded = stage(source, examined);
         replace();

@@ -121,6 +121,7 @@ final class ImportScenario {
             set.administer("GRANT ALL ON app.* TO app", "GRANT ALL ON source.* TO source");
         }
         Login source = access.login("db", "source", DatabaseAccess.Use.WRITE);
+        checkEmptyDatabase(source);
         ClientTest.sql(source, false, postgresql ? POSTGRESQL_SCHEMA : MYSQL_SCHEMA);
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         SqlClient.of(source).dumpTo(printed);
@@ -241,6 +242,23 @@ final class ImportScenario {
             assertThatThrownBy(() -> run(server, YES))
                     .hasMessageContaining("`flags` has a value inside JSON");
         }
+    }
+
+    /** An application need not use its database, which a refresh and a restore still copy. */
+    private void checkEmptyDatabase(Login source) throws Exception {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        SqlClient.of(source).dumpTo(printed);
+        ImportSource empty = file(printed.toString(StandardCharsets.UTF_8));
+        run(empty, YES);
+        assertThat(report).contains("Imported 0 tables with 0 rows into app.");
+
+        sql("CREATE TABLE later (id int PRIMARY KEY);");
+        assertThatThrownBy(() -> run(empty, YES)).hasMessageContaining("would only delete");
+
+        DatabaseImport restore = new DatabaseImport(access, app, report::add);
+        restore.stage(new ImportSource.Copy(source));
+        restore.replace();
+        assertThat(sql(SqlClient.of(app).listTables())).isEmpty();
     }
 
     private List<String> sql(String text) throws IOException, InterruptedException {
