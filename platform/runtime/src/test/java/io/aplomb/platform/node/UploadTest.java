@@ -119,14 +119,13 @@ class UploadTest {
 
     @Test
     void refusal_reachesTheCommand_whileThatIsStillSending() throws Exception {
-        archive =
-                new Archive(
-                        new Manifest("absent-account", archive.manifest().entries()),
-                        archive.trees());
+        List<Manifest.Entry> entries =
+                List.of(
+                        new Manifest.Entry(Manifest.Kind.DIRECTORY, "../escaped", 0, ""),
+                        archive.manifest().entries().getFirst());
+        archive = new Archive(new Manifest("root", entries), archive.trees());
 
-        assertThatIOException()
-                .isThrownBy(this::uploadToReleases)
-                .withMessageContaining("absent-account");
+        assertThatIOException().isThrownBy(this::uploadToReleases).withMessageContaining("outside");
         assertThat(directory.resolve("releases")).isEmptyDirectory();
     }
 
