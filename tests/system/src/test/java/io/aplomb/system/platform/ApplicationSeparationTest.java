@@ -79,8 +79,7 @@ class ApplicationSeparationTest {
                 "the end of the maintenance in the lab's receiver",
                 () -> Files.readString(alerts).contains("maintenance-ended"),
                 () -> "");
-        // Only n1 runs the blog, which is down for as long as that machine's turn takes.
-        assertThat(Files.readString(alerts).replace("\"blog\",\"task\":\"application-down", ""))
+        assertThat(Files.readString(alerts))
                 .contains("maintenance-started")
                 .doesNotContain("application-down", "database-down", "entry-down");
         assertThat(platform.as("payroll", OWN_PSQL + " 'SELECT 7'")).isEqualTo("7\n");

@@ -30,12 +30,13 @@ record SeparatedApplications(PlatformLab lab, Path directory) {
         }
     }
 
-    /** Builds the platform, with backups and alerts that stay in its lab. */
+    /** Builds the platform with each part on two machines, and with backups and alerts. */
     void startWithBackups() throws Exception {
         List.of("psql", "glusterd", "restic", "sshd").forEach(RequiredTool::path);
         lab.must(
                 """
                 cp -r separation/. .
+                sed -i 's/on: n1,/on: [n1, n2],/' platform.yaml
                 echo 'backups: {to: "sftp:backup@vault.example.org:/backups", credentials: vault}' >>platform.yaml
                 echo 'alerts: {mail: ops@example.org}' >>platform.yaml
                 aplomb lab up platform.yaml --keep backups,alerts
