@@ -44,9 +44,7 @@ final class Findings {
         database = name;
     }
 
-    /**
-     * Returns the summary, or fails if the dump is incomplete. That of an empty database is not.
-     */
+    /** Returns the summary, or fails if the dump is incomplete. A database may have no tables. */
     DumpSummary summary(long sizeBytes) throws IOException {
         if (hasHeader && !hasTrailer) {
             throw new IOException(
