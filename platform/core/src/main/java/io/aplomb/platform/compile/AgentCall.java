@@ -273,7 +273,7 @@ record AgentCall(
                             builds.dependencies().orElseThrow(),
                             builds.script(dependencies),
                             builds.variables(dependencies),
-                            List.of(WritablePaths.ALL)));
+                            List.of()));
         }
         all.add(
                 build(
@@ -362,6 +362,10 @@ record AgentCall(
             parameters.put(Build.IMPLIED, "true");
         }
         parameters.put(Build.SCRATCH, OwnDirectories.joined(scratch));
+        builds(result.source())
+                .dependencies()
+                .filter(installed -> !installed.equals(result))
+                .ifPresent(installed -> parameters.put(Build.INSTALLED, installed.directory()));
         return build(result, parameters);
     }
 

@@ -3,6 +3,7 @@ package io.aplomb.platform.compile;
 import io.aplomb.api.platform.WritablePaths;
 import io.aplomb.base.ShellTokenizer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The build of an application's files. It runs in a second copy, which belongs to the application's
@@ -20,6 +21,7 @@ public record Build(List<String> machines, Artifact result, Task task) {
 
     /**
      * The end of the name of the directory in which an application's dependencies are installed.
+     * Alone, it is the name of their spare copy, beside that directory or beside a build's.
      */
     public static final String DEPENDENCIES = ".dependencies";
 
@@ -46,10 +48,15 @@ public record Build(List<String> machines, Artifact result, Task task) {
     /** The parameter of the task that lists the paths which stay writable, separated by spaces. */
     static final String SCRATCH = "scratch";
 
-    /**
-     * Returns the paths of the result that stay writable; all of an image or of the dependencies,
-     * in which no application runs.
-     */
+    /** The parameter of the task that names the directory from which it takes its dependencies. */
+    static final String INSTALLED = "dependencies";
+
+    /** Returns that directory, if the build has dependencies. */
+    public Optional<String> dependencies() {
+        return Optional.ofNullable(task.parameters().get(INSTALLED));
+    }
+
+    /** Returns the paths of the result that stay writable; all of an image. */
     public List<String> scratch() {
         return ShellTokenizer.of(task.parameters().getOrDefault(SCRATCH, WritablePaths.ALL));
     }

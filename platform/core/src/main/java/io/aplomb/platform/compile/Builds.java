@@ -93,17 +93,15 @@ record Builds(
 
     /** The command sees only its inputs, so it fails if it needs a file that they lack. */
     String script(Deployment.Dependencies dependencies) {
-        return "%s && /bin/sh -c %s && /bin/ls -d -- %s >/dev/null && /bin/sync -f ."
+        return "(to=$PWD && cd %s && /bin/cp -RP --parents -t \"$to\" -- %s) && /bin/sh -c %s && %s"
                 .formatted(
-                        copy(source(), "-RP", dependencies.inputs()),
+                        ShellQuoting.quoted(source().directory()),
+                        ShellQuoting.line(dependencies.inputs()),
                         ShellQuoting.quoted(dependencies.command().line()),
-                        ShellQuoting.line(dependencies.keep()));
+                        ShellQuoting.line(
+                                ShellScripts.command("keep-dependencies.sh", dependencies.keep())));
     }
 
-    /**
-     * The dependencies are copied, and not linked, because a build may change them while an earlier
-     * release runs.
-     */
     String buildScript() {
         List<String> commands = new ArrayList<>();
         if (archive().isEmpty()) {
@@ -111,14 +109,9 @@ record Builds(
         }
         for (Deployment.Dependencies dependencies :
                 application.deployment().dependencies().stream().toList()) {
-            commands.add("/bin/rm -rf -- " + ShellQuoting.line(dependencies.keep()));
-            commands.add(copy(directory(dependencies), "-a --reflink=auto", dependencies.keep()));
-            // The scripts of a Python environment would otherwise go on using the original.
-            commands.add(
-                    "/usr/bin/find %s -maxdepth 2 -path '*/bin/*' -type f -exec /bin/grep -qIF %s {} ';' -exec /bin/sed -i \"s,%2$s,$PWD,g\" {} +"
-                            .formatted(
-                                    ShellQuoting.line(dependencies.keep()),
-                                    directory(dependencies).directory()));
+            List<String> arguments = new ArrayList<>(dependencies.keep());
+            arguments.addFirst(directory(dependencies).directory());
+            commands.add(ShellQuoting.line(ShellScripts.command("take-dependencies.sh", arguments)));
         }
         application
                 .deployment()
@@ -130,12 +123,5 @@ record Builds(
                         common.getOrDefault("FILES", ""), application.deployment().writable()));
         commands.add("/bin/sync -f .");
         return String.join(" && ", commands);
-    }
-
-    /** Returns the command that copies paths of a release into the working directory. */
-    private static String copy(Artifact from, String options, List<String> paths) {
-        return "(to=$PWD && cd %s && /bin/cp %s --parents -t \"$to\" -- %s)"
-                .formatted(
-                        ShellQuoting.quoted(from.directory()), options, ShellQuoting.line(paths));
     }
 }

@@ -16,6 +16,7 @@ import io.aplomb.platform.release.FileList;
 import io.aplomb.platform.release.HashCache;
 import io.aplomb.platform.release.Manifest;
 import io.aplomb.platform.release.Sealing;
+import io.aplomb.platform.release.SharedDependencies;
 import io.aplomb.platform.release.SourceTree;
 import java.io.EOFException;
 import java.io.IOException;
@@ -259,7 +260,8 @@ public final class Releases {
     }
 
     /** Creates the empty directory of a build, which belongs to the application's account. */
-    synchronized void beginBuild(Artifact result) throws IOException {
+    synchronized void beginBuild(Build build) throws IOException {
+        Artifact result = build.result();
         Path release = path(result.digest(), "");
         SystemAccount account = SystemAccount.named(result.reader());
         LocalSystem.createRootDirectory(root);
@@ -271,6 +273,10 @@ public final class Releases {
         }
         account.createDirectory(release.resolve(result.name()), "rwxr-xr-x");
         account.createDirectory(release.resolve(Build.BROUGHT), "rwxr-xr-x");
+        if (account.switched() && build.dependencies().isPresent()) {
+            SharedDependencies.lend(
+                    release.resolve(result.name()), Path.of(build.dependencies().get()), account);
+        }
     }
 
     /** Makes the result of a build read-only, and marks it as complete. */
@@ -283,8 +289,13 @@ public final class Releases {
                         .map(path -> top.resolve(path).normalize())
                         .collect(Collectors.toSet());
         if (account.switched()) {
-            new Sealing(account, kept).run(top);
-            new Sealing(account, kept).run(release.resolve(Build.BROUGHT));
+            Sealing sealing = new Sealing(account, kept);
+            if (build.dependencies().isPresent()) {
+                SharedDependencies.seal(top, Path.of(build.dependencies().get()), sealing);
+            } else {
+                sealing.run(top);
+            }
+            sealing.run(release.resolve(Build.BROUGHT));
         }
         // Root can write anywhere, so its releases are searched for written files.
         boolean sealed = account.switched() || kept.contains(top);

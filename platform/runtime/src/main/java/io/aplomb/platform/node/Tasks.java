@@ -191,7 +191,7 @@ record Tasks(
     /** Ends any earlier build of the application, and starts this one in an empty directory. */
     synchronized void start(Build build) throws IOException, InterruptedException {
         program(build.task()).stop();
-        releases.beginBuild(build.result());
+        releases.beginBuild(build);
         String archive = build.task().parameter(Build.ARCHIVE);
         if (!archive.isEmpty()) {
             SystemAccount.named(build.result().reader())

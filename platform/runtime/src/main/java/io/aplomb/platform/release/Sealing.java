@@ -4,13 +4,10 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -24,40 +21,42 @@ import java.util.Set;
  * @param kept the directories and files that stay its own
  */
 public record Sealing(SystemAccount owner, Set<Path> kept) {
-    private static final int TYPE = 0170000;
-    private static final int DIRECTORY = 0040000;
-    private static final int FILE = 0100000;
+    /** Another way to make a file read-only. */
+    interface Replacement {
+        /** Returns whether it has replaced a file, in a directory that root has taken. */
+        boolean replace(Path file, FileStatus status) throws IOException;
+    }
 
     /** Seals a directory whose parent belongs to root. */
     public void run(Path top) throws IOException {
+        run(top, (_, _) -> false);
+    }
+
+    void run(Path top, Replacement replacement) throws IOException {
         Deque<Path> pending = new ArrayDeque<>(List.of(top));
         while (!pending.isEmpty()) {
             Path path = pending.pop();
-            if (!kept.contains(path) && take(path)) {
+            if (!kept.contains(path) && take(path, replacement)) {
                 FileTrees.children(path).forEach(pending::push);
             }
         }
     }
 
     /** Seals one entry, and returns whether it is a directory. */
-    private boolean take(Path path) throws IOException {
-        Map<String, Object> status =
-                Files.readAttributes(path, "unix:mode,uid,nlink", LinkOption.NOFOLLOW_LINKS);
-        int mode = number(status, "mode");
-        boolean isDirectory = (mode & TYPE) == DIRECTORY;
-        if (isDirectory || ((mode & TYPE) == FILE && number(status, "nlink") == 1)) {
+    private boolean take(Path path, Replacement replacement) throws IOException {
+        FileStatus status = FileStatus.of(path);
+        int mode = status.mode();
+        if (status.isFile() && status.links() > 1) {
+            // A package manager may have linked it to its cache, which must stay the account's.
+            if (status.uid() == owner.uid()) {
+                Files.setAttribute(path, "unix:mode", mode & 0555);
+            }
+        } else if (status.isDirectory() || (status.isFile() && !replacement.replace(path, status))) {
             Files.setAttribute(path, "unix:uid", 0);
             Files.setAttribute(path, "unix:gid", owner.gid());
             // The account goes on reading through its group.
             Files.setAttribute(path, "unix:mode", (mode & 0705) | ((mode & 0500) >> 3));
-        } else if ((mode & TYPE) == FILE && number(status, "uid") == owner.uid()) {
-            // A package manager may have linked it to its cache, which must stay the account's.
-            Files.setAttribute(path, "unix:mode", mode & 0555);
         }
-        return isDirectory;
-    }
-
-    private static int number(Map<String, Object> status, String name) {
-        return (int) Objects.requireNonNull(status.get(name));
+        return status.isDirectory();
     }
 }

@@ -446,18 +446,19 @@ class ReleasesTest {
         RequiredPrivileges.root();
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Artifact result = new Artifact("app", "nobody", "0123456789abcdef", "web", true);
-        releases.beginBuild(result);
+        Build build =
+                new Build(
+                        List.of("n1"),
+                        result,
+                        new Task("web", "build", Map.of("scratch", "var/tmp")));
+        releases.beginBuild(build);
         asNobody(
                 result,
                 "umask 077; mkdir -p lib var/tmp; echo a >lib/a; echo b >b; ln b var/tmp/b; ln -s %s link"
                         .formatted(source));
         Object mode = Files.getAttribute(source, "unix:mode");
 
-        releases.endBuild(
-                new Build(
-                        List.of("n1"),
-                        result,
-                        new Task("web", "build", Map.of("scratch", "var/tmp"))));
+        releases.endBuild(build);
 
         String attempts =
                 "cat lib/a b; for f in new lib/new lib/a b var/new var/tmp/new; do chmod u+w . lib lib/a var; echo >>$f && echo $f; done 2>/dev/null; true";
