@@ -133,7 +133,7 @@ public record Source(
                                 .toRealPath(),
                         Path.of(stem + ".manifest"));
         try (InputStream in = new BufferedInputStream(Files.newInputStream(bundle))) {
-            return new Extraction(unpacked, base).run(in).isPresent()
+            return new Extraction(unpacked, base.stream().toList()).run(in).isPresent()
                     ? Optional.of(readUnpacked(unpacked))
                     : Optional.empty();
         }

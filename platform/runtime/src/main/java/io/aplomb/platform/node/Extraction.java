@@ -6,6 +6,7 @@ import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.release.Archive;
+import io.aplomb.platform.release.Hashes;
 import io.aplomb.platform.release.Manifest;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -31,7 +32,6 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,22 +65,27 @@ public final class Extraction {
     private static final Set<PosixFilePermission> OF_PROGRAM =
             PosixFilePermissions.fromString("rwxr-xr-x");
 
-    private final byte[] buffer = new byte[Archive.BUFFER_BYTES];
-    private final MessageDigest fileHash = Digest.SHA_256.create();
+    private final Hashes hashes = new Hashes();
     private final Release target;
-    private final Optional<Release> base;
+    private final List<Release> bases;
     private final Set<Path> directories = new HashSet<>();
     private final List<Path> unflushed = new ArrayList<>();
     private Optional<SystemAccount> certificateOwner = Optional.empty();
 
-    /** The number of the entries of the base's manifest that have been read. */
-    private int baseEntries;
-
     /** The bytes that may be written before the free space is checked again. */
     private long allowanceBytes = ALLOWANCE_BYTES;
 
-    /** An unpacked release, which root alone controls, and the file of its manifest. */
-    public record Release(Path directory, Path manifest) {
+    /**
+     * An unpacked release, which root alone controls, and the file of its manifest.
+     *
+     * @param isPartial whether it has the {@link ArrivedFiles}, each of which is read before its use
+     */
+    public record Release(Path directory, Path manifest, boolean isPartial) {
+        /** Names a complete release. */
+        public Release(Path directory, Path manifest) {
+            this(directory, manifest, false);
+        }
+
         /**
          * Returns the {@link Manifest#index}, which is empty if the release is absent or damaged.
          */
@@ -97,11 +102,11 @@ public final class Extraction {
      * Prepares the work.
      *
      * @param target its manifest must not exist yet
-     * @param base the release to which the archive may refer
+     * @param bases the releases to which the archive may refer, in the order of their indexes
      */
-    public Extraction(Release target, Optional<Release> base) {
+    public Extraction(Release target, List<Release> bases) {
         this.target = target;
-        this.base = base;
+        this.bases = bases;
         directories.add(target.directory());
         unflushed.addAll(List.of(target.directory(), target.manifest()));
     }
@@ -129,7 +134,7 @@ public final class Extraction {
                                 new BufferedOutputStream(
                                         new DigestOutputStream(
                                                 Files.newOutputStream(target.manifest()), hash)));
-                DataInputStream earlier = openBase()) {
+                BaseEntries earlier = new BaseEntries(bases)) {
             manifest.writeUTF(name);
             for (int code = in.read(); code >= 0; code = in.read()) {
                 if (code == Archive.DIGEST) {
@@ -155,19 +160,6 @@ public final class Extraction {
         return expected.orElse(digest).equals(digest) ? Optional.of(digest) : Optional.empty();
     }
 
-    private DataInputStream openBase() {
-        try {
-            if (base.isPresent()) {
-                DataInputStream in = Manifest.open(base.get().manifest());
-                in.readUTF();
-                return in;
-            }
-        } catch (IOException _) {
-            // A reference to the base then finds no entry.
-        }
-        return new DataInputStream(InputStream.nullInputStream());
-    }
-
     private Manifest.Entry extract(Manifest.Kind kind, DataInputStream in) throws IOException {
         String name = in.readUTF();
         if (!kind.hasContents()) {
@@ -182,18 +174,16 @@ public final class Extraction {
             requireSpace(target.directory().resolveSibling("."), sizeBytes);
             allowanceBytes = ALLOWANCE_BYTES;
         }
-        try (OutputStream out =
-                new DigestOutputStream(
-                        Files.newOutputStream(path, StandardOpenOption.CREATE_NEW), fileHash)) {
-            Archive.copy(in, out, sizeBytes, buffer);
+        String hash;
+        try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+            hash = hashes.copy(in, out, sizeBytes);
         }
         Files.setPosixFilePermissions(path, kind == Manifest.Kind.FILE ? OF_FILE : OF_PROGRAM);
         if (certificateOwner.isPresent()) {
             LocalSystem.excludeSharedGroup(path, certificateOwner.get());
         }
         flushLater(path);
-        return new Manifest.Entry(
-                kind, name, sizeBytes, HexFormat.of().formatHex(fileHash.digest()));
+        return new Manifest.Entry(kind, name, sizeBytes, hash);
     }
 
     /** Fails unless a directory's file system has room for so many bytes, beside its reserve. */
@@ -233,29 +223,30 @@ public final class Extraction {
     }
 
     /** Repeats entries of the base, and returns false if one is not there as it was written. */
-    private boolean keep(int first, int count, DataInputStream earlier, DataOutputStream manifest)
+    private boolean keep(int first, int count, BaseEntries earlier, DataOutputStream manifest)
             throws IOException {
-        if (base.isEmpty() || !Files.exists(base.get().manifest())) {
-            return false;
-        }
-        FileTime written = Files.getLastModifiedTime(base.get().manifest());
-        for (; baseEntries < first + count; baseEntries++) {
-            Manifest.Entry entry;
-            try {
-                entry = Manifest.Entry.read(earlier);
-            } catch (EOFException _) {
+        for (int i = 0; i < count; i++) {
+            BaseEntries.Found found = earlier.get(first + i);
+            if (found == null
+                    || !repeat(found.entry(), found.file(), found.written())
+                    || (found.release().isPartial() && !verify(found.entry()))) {
                 return false;
             }
-            if (entry == null) {
-                return false;
-            } else if (baseEntries < first) {
-                continue;
-            } else if (!repeat(entry, base.get().directory().resolve(entry.path()), written)) {
-                return false;
-            }
-            entry.write(manifest);
+            found.entry().write(manifest);
         }
         return true;
+    }
+
+    /** Reads a file that has been linked, but never flushed, and returns whether it is right. */
+    private boolean verify(Manifest.Entry entry) throws IOException {
+        if (!entry.kind().hasContents()) {
+            return true;
+        }
+        Path path = place(entry.path());
+        flushLater(path);
+        try (InputStream in = Files.newInputStream(path)) {
+            return hashes.read(in, entry.sizeBytes()).equals(entry.value());
+        }
     }
 
     /** Like {@link #keep}, for all entries of a release that lies beside the target. */

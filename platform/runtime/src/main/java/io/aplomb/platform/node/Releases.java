@@ -18,10 +18,14 @@ import io.aplomb.platform.release.Manifest;
 import io.aplomb.platform.release.Sealing;
 import io.aplomb.platform.release.SharedDependencies;
 import io.aplomb.platform.release.SourceTree;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -54,6 +58,9 @@ import org.slf4j.LoggerFactory;
  * <p>A <em>series</em> is the successive versions of one local path. The empty file {@code
  * DIGEST.SERIES} marks its last release, to which the next one links its unchanged files. The
  * {@link Manifest} of a release is {@code DIGEST.manifest}.
+ *
+ * <p>An upload is unpacked in {@code DIGEST.partial-SERIES-RANDOM}. If its stream or the daemon
+ * ends, that directory stays, and the next upload of the series finds it as {@code SERIES.arrived}.
  */
 public final class Releases {
 
@@ -72,6 +79,8 @@ public final class Releases {
     private static final String REMOVED = ".removed";
 
     private static final String PARTIAL = ".partial-";
+    private static final String ARRIVED = ".arrived";
+    private static final String MANIFEST = ".manifest";
     private static final Releases LOCAL = new Releases(Path.of(Artifact.RELEASES));
 
     private final Path root;
@@ -81,16 +90,20 @@ public final class Releases {
 
     private final Object removing = new Object();
 
+    /** The directories of the copies that are in progress. */
+    private final Set<Path> unpacking = new HashSet<>();
+
     /** The question before an {@link Upload}, with the digests of its {@link Archive#copies}. */
-    record BaseQuery(String series, List<String> copies) {}
+    record BaseQuery(String digest, String series, List<String> copies) {}
 
     /**
      * What an upload can refer to.
      *
-     * @param index that of the last release of the series
+     * @param index that of the files that have arrived, and then that of the series' last release
      * @param copies those that this machine has
+     * @param arrived the number of the entries that an interrupted upload has left
      */
-    record Base(Bytes index, List<String> copies) {}
+    record Base(Bytes index, List<String> copies, int arrived) {}
 
     Releases(Path root) {
         this(root, Thread::startVirtualThread);
@@ -111,7 +124,7 @@ public final class Releases {
     }
 
     private Extraction.Release release(String digest) throws IOException {
-        return new Extraction.Release(path(digest, ""), path(digest, ".manifest"));
+        return new Extraction.Release(path(digest, ""), path(digest, MANIFEST));
     }
 
     /** Returns the release from which the next one of a series takes its unchanged files. */
@@ -135,13 +148,62 @@ public final class Releases {
     Base base(BaseQuery query) throws IOException {
         List<String> held = new ArrayList<>();
         for (String digest : query.copies()) {
-            if (Files.isDirectory(path(digest, "")) && Files.exists(path(digest, ".manifest"))) {
+            if (Files.isDirectory(path(digest, "")) && Files.exists(path(digest, MANIFEST))) {
                 held.add(digest);
             }
         }
-        return new Base(
-                last(query.series()).map(release -> Bytes.of(release.index())).orElse(Bytes.EMPTY),
-                held);
+        collectArrived(query);
+        ByteArrayOutputStream index = new ByteArrayOutputStream();
+        int arrived = 0;
+        for (Extraction.Release base : bases(query.series())) {
+            byte[] own = base.index();
+            index.write(own, 0, Math.min(own.length, Manifest.MAX_INDEXED * Long.BYTES - index.size()));
+            arrived += base.isPartial() ? own.length / Long.BYTES : 0;
+        }
+        return new Base(Bytes.of(index.toByteArray()), held, arrived);
+    }
+
+    private List<Extraction.Release> bases(String series) throws IOException {
+        return Stream.concat(
+                        Stream.of(arrived(series)).filter(it -> Files.exists(it.manifest())),
+                        last(series).stream())
+                .toList();
+    }
+
+    private Extraction.Release arrived(String series) throws IOException {
+        return partial(path(series, ARRIVED));
+    }
+
+    private static Extraction.Release partial(Path directory) {
+        return new Extraction.Release(directory, Path.of(directory + MANIFEST), true);
+    }
+
+    /**
+     * Keeps the interrupted upload of a series that has got furthest. One of the same release may
+     * seem to be in progress, because this machine has not noticed the end of its connection yet.
+     */
+    private synchronized void collectArrived(BaseQuery query) throws IOException {
+        Extraction.Release arrived = arrived(query.series());
+        for (Path each : FileTrees.children(root)) {
+            String name = root.relativize(each).toString();
+            if (!name.contains(PARTIAL + query.series())
+                    || !FileTrees.isDirectory(each)
+                    || (unpacking.contains(each) && !name.startsWith(query.digest()))) {
+                continue;
+            }
+            Extraction.Release partial = partial(each);
+            if (partial.manifest().toFile().length() > arrived.manifest().toFile().length()) {
+                discard(arrived);
+                try {
+                    ArrivedFiles.collect(partial, arrived);
+                } catch (IOException failed) {
+                    LOG.warn("cannot resume the copy in {}: {}", each, failed.toString());
+                    discard(arrived);
+                }
+            }
+            discard(partial);
+            removals.execute(this::deleteRemoved);
+        }
     }
 
     private Optional<Path> mark(String series) throws IOException {
@@ -159,10 +221,14 @@ public final class Releases {
     /** Unpacks an upload as the last of its series, or returns false if its digest is wrong. */
     boolean store(ReleaseTransfer.Offer offer, InputStream in)
             throws IOException, InterruptedException {
-        Optional<Extraction.Release> last = last(offer.series());
+        List<Extraction.Release> bases = bases(offer.series());
         LocalSystem.createRootDirectory(root);
         Extraction.requireSpace(root, offer.sizeBytes());
-        if (!extract(offer.digest(), last, in, offer.digest()::equals)) {
+        boolean isRight =
+                extract(offer.digest(), offer.series(), bases, in, offer.digest()::equals);
+        discard(arrived(offer.series()));
+        removals.execute(this::deleteRemoved);
+        if (!isRight) {
             return false;
         }
         synchronized (this) {
@@ -193,7 +259,8 @@ public final class Releases {
         LocalSystem.createRootDirectory(root);
         if (!extract(
                 digest,
-                Optional.empty(),
+                "",
+                List.of(),
                 new DigestInputStream(in, ofArchive),
                 found -> found.equals(digest) || Manifest.text(ofArchive).equals(digest))) {
             throw new IOException(Archive.CHANGED);
@@ -203,42 +270,90 @@ public final class Releases {
     /**
      * Extracts an archive, or returns false if its digest is wrong. Each attempt has a directory of
      * its own, and ends an earlier one by taking that away.
+     *
+     * @param series empty unless the archive is an upload, which can be resumed
      */
     private boolean extract(
             String digest,
-            Optional<Extraction.Release> base,
+            String series,
+            List<Extraction.Release> bases,
             InputStream in,
             Predicate<String> isRight)
             throws IOException, InterruptedException {
-        Path stem = path(digest, PARTIAL + UUID.randomUUID());
-        Extraction.Release partial = new Extraction.Release(stem, Path.of(stem + ".manifest"));
-        synchronized (this) {
-            for (Path each : FileTrees.children(root)) {
-                if (root.relativize(each).toString().startsWith(digest + PARTIAL)) {
-                    discard(each);
-                }
-            }
-            Files.createDirectory(
-                    stem,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
-        }
+        Extraction.Release partial = begin(digest, series);
+        boolean resumable = false;
         try {
-            Extraction extraction = new Extraction(partial, base);
-            if (extraction.run(in).filter(isRight).isEmpty()) {
+            Extraction extraction = new Extraction(partial, bases);
+            if (extraction.run(series.isEmpty() ? in : new UploadStream(in)).filter(isRight).isEmpty()) {
                 return false;
             }
             extraction.flush();
             install(partial, release(digest));
             return true;
         } catch (EOFException early) {
-            throw new IOException("the copy has ended too early", early);
+            throw new IOException(UploadStream.ENDED, early);
+        } catch (InterruptedIOException | ClosedByInterruptException | InterruptedException ended) {
+            resumable = !series.isEmpty();
+            throw ended;
         } finally {
-            synchronized (this) {
-                discard(partial.directory());
-                discard(partial.manifest());
+            end(partial, resumable);
+        }
+    }
+
+    private synchronized Extraction.Release begin(String digest, String series) throws IOException {
+        Path directory = path(digest, PARTIAL + series + "-" + UUID.randomUUID());
+        for (Path each : FileTrees.children(root)) {
+            if (root.relativize(each).toString().startsWith(digest + PARTIAL)) {
+                discard(each);
             }
-            removals.execute(this::deleteRemoved);
+        }
+        Files.createDirectory(
+                directory,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        unpacking.add(directory);
+        return partial(directory);
+    }
+
+    private synchronized void end(Extraction.Release partial, boolean resumable)
+            throws IOException {
+        unpacking.remove(partial.directory());
+        if (!resumable) {
+            discard(partial);
+        }
+        removals.execute(this::deleteRemoved);
+    }
+
+    private synchronized void discard(Extraction.Release release) throws IOException {
+        discard(release.manifest());
+        discard(release.directory());
+    }
+
+    /** The stream of an upload. Its last record ends it, so any other end is an interruption. */
+    private static final class UploadStream extends FilterInputStream {
+        static final String ENDED = "the copy has ended too early";
+
+        UploadStream(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            try {
+                int count = in.read(bytes, from, length);
+                if (count < 0) {
+                    throw new EOFException();
+                }
+                return count;
+            } catch (IOException failed) {
+                InterruptedIOException ended = new InterruptedIOException(ENDED);
+                ended.initCause(failed);
+                throw ended;
+            }
+        }
+
+        @Override
+        public int available() {
+            return 0;
         }
     }
 
@@ -324,7 +439,7 @@ public final class Releases {
             if (DIGEST.matcher(name).matches()
                     && (!kept.contains(name) || isPublic(each))
                     && WritableReleases.holdsWrittenFiles(each)) {
-                held.addAll(List.of(name, name + ".manifest"));
+                held.addAll(List.of(name, name + MANIFEST));
             }
         }
         for (Path each : all) {

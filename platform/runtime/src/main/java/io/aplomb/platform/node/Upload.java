@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 
 /**
  * One copy of an archive to a machine's {@link Releases}, in a stream through the local daemon.
- * Only the files that the machine lacks are sent.
+ * Only the files that the machine lacks are sent, also after an interruption.
  *
  * @param socket the admin socket of the local daemon
  * @param progress receives a line every ten seconds
@@ -39,7 +39,10 @@ public record Upload(
                                 client.machine(),
                                 Releases.BASE,
                                 new Releases.BaseQuery(
-                                        series(), List.copyOf(archive.copies().values())));
+                                        artifact.digest(), series(), List.copyOf(archive.copies().values())));
+        if (base.arrived() > 0) {
+            report("resuming; %d files and directories have already arrived".formatted(base.arrived()));
+        }
         if (!send(archive.changesFrom(base.index().toArray(), base.copies()))) {
             report("the copy differs from the plan; sending all files");
             if (!send(archive.changesFrom(new byte[0], List.of()))) {

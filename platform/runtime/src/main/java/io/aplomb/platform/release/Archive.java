@@ -92,7 +92,7 @@ public record Archive(Manifest manifest, List<SourceTree> trees, Map<String, Str
     /**
      * Returns the stream for a receiver that has other releases.
      *
-     * @param index the {@link Manifest#index} of the earlier one
+     * @param index the {@link Manifest#index} of the earlier one, or those of several in a row
      * @param held the digests of the {@link #copies} that it has
      */
     public Content changesFrom(byte[] index, List<String> held) {
@@ -105,7 +105,7 @@ public record Archive(Manifest manifest, List<SourceTree> trees, Map<String, Str
         Map<Long, Integer> numbers = new HashMap<>();
         for (ByteBuffer buffer = ByteBuffer.wrap(index); buffer.remaining() >= Long.BYTES; ) {
             int number = buffer.position() / Long.BYTES;
-            numbers.put(buffer.getLong(), number);
+            numbers.putIfAbsent(buffer.getLong(), number);
         }
         int[] kept = new int[manifest.entries().size()];
         long changedBytes = 0;

@@ -31,7 +31,7 @@ public record Manifest(String reader, List<Entry> entries) {
     private static final int DIGEST_BYTES = 8;
 
     /** Bounds the size of an {@link #index}. The files beyond are always sent. */
-    private static final int MAX_INDEXED = 160_000;
+    public static final int MAX_INDEXED = 160_000;
 
     /** The kinds of entry, with their bytes in a manifest and in an archive. */
     public enum Kind {

@@ -1,10 +1,8 @@
 package io.aplomb.platform.release;
 
-import io.aplomb.base.hash.Digest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -18,10 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,7 +50,7 @@ public record SourceTree(Path path, String name, boolean filtered) {
 
     /** The receivers of one walk. */
     private record Walk(
-            HashCache cache, Consumer<Manifest.Entry> entries, Consumer<Path> omitted) {}
+            HashCache cache, Hashes hashes, Consumer<Manifest.Entry> entries, Consumer<Path> omitted) {}
 
     /**
      * The opening of files without following a link. It keeps the last directory open. Not
@@ -92,7 +87,7 @@ public record SourceTree(Path path, String name, boolean filtered) {
     void walk(HashCache cache, Consumer<Manifest.Entry> entries, Consumer<Path> omitted)
             throws IOException {
         try (SecureDirectoryStream<Path> parent = openParent(path)) {
-            visit(parent, path, IgnoreRules.NONE, new Walk(cache, entries, omitted));
+            visit(parent, path, IgnoreRules.NONE, new Walk(cache, new Hashes(), entries, omitted));
         } catch (DirectoryIteratorException unreadable) {
             throw new IOException(
                     "cannot read " + path + ": " + unreadable.getMessage(), unreadable);
@@ -134,17 +129,12 @@ public record SourceTree(Path path, String name, boolean filtered) {
                 name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
     }
 
-    private static String hash(SecureDirectoryStream<Path> directory, Path name, long sizeBytes)
+    private static String hash(
+            SecureDirectoryStream<Path> directory, Path name, long sizeBytes, Hashes hashes)
             throws IOException {
-        MessageDigest hash = Digest.SHA_256.create();
         try (InputStream in = Channels.newInputStream(read(directory, name))) {
-            Archive.copy(
-                    in,
-                    new DigestOutputStream(OutputStream.nullOutputStream(), hash),
-                    sizeBytes,
-                    new byte[Math.clamp(sizeBytes, 1, Archive.BUFFER_BYTES)]);
+            return hashes.read(in, sizeBytes);
         }
-        return HexFormat.of().formatHex(hash.digest());
     }
 
     private static PosixFileAttributes attributes(SecureDirectoryStream<Path> directory, Path file)
@@ -216,7 +206,7 @@ public record SourceTree(Path path, String name, boolean filtered) {
                     attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
             String hash =
                     walk.cache()
-                            .hash(file, attributes, () -> hash(parent, last, attributes.size()));
+                            .hash(file, attributes, () -> hash(parent, last, attributes.size(), walk.hashes()));
             walk.entries()
                     .accept(
                             new Manifest.Entry(

@@ -109,7 +109,7 @@ class ReleasesTest {
         var _ =
                 new Extraction(
                                 new Extraction.Release(target, directory.resolve("manifest")),
-                                Optional.empty())
+                                List.of())
                         .run(new ByteArrayInputStream(archive));
     }
 

@@ -1,0 +1,38 @@
+package io.aplomb.platform.release;
+
+import io.aplomb.base.hash.Digest;
+import io.aplomb.host.process.ThisComputer;
+import io.aplomb.linux.Sha256;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+
+/** The SHA-256 hashes of a series of files. Not thread-safe. */
+public final class Hashes {
+    /** The JDK hashes this much in the time that it takes to load OpenSSL. */
+    private static final long NATIVE_BYTES = 8 << 20;
+
+    private final byte[] buffer = new byte[Archive.BUFFER_BYTES];
+    private MessageDigest hash = Digest.SHA_256.create();
+    private long totalBytes;
+
+    /** Returns the hash of the next bytes of a stream, in hexadecimal. */
+    public String read(InputStream in, long sizeBytes) throws IOException {
+        return copy(in, OutputStream.nullOutputStream(), sizeBytes);
+    }
+
+    /** Like {@link #read}, and writes the bytes to another stream. */
+    public String copy(InputStream in, OutputStream out, long sizeBytes) throws IOException {
+        if (totalBytes < NATIVE_BYTES
+                && sizeBytes >= NATIVE_BYTES - totalBytes
+                && ThisComputer.isLinux()) {
+            hash = Sha256.create().orElse(hash);
+        }
+        totalBytes += sizeBytes;
+        Archive.copy(in, new DigestOutputStream(out, hash), sizeBytes, buffer);
+        return HexFormat.of().formatHex(hash.digest());
+    }
+}
