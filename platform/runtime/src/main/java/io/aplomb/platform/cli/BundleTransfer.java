@@ -23,13 +23,16 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
  * The transfer of a bundle through {@code ssh}. The machine keeps the last large bundle as the base
  * of the next {@link Delta}, and its unpacked files for the next {@link Archive} to refer to. Its
- * shell assembles the copy, so its version of Aplomb does not matter. Immutable.
+ * shell assembles the copy, so its version of Aplomb does not matter. What has arrived of an
+ * interrupted copy is a second base. Immutable.
  *
  * @param cache the machine's directory for the base and its index
  */
@@ -42,9 +45,18 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
     /** The space that an unpacked bundle leaves for the cluster's store. */
     private static final long RESERVED_BYTES = 512 << 20;
 
-    /** What a machine has of the last bundle: the indexes of its archive and of its manifest. */
-    private record Base(Bytes blocks, Bytes entries) {
-        static final Base NONE = new Base(Bytes.EMPTY, Bytes.EMPTY);
+    // The names of the bases in the script.
+    private static final String LAST = "base";
+    private static final String ARRIVED = "arrived";
+
+    /**
+     * What a machine has of earlier bundles.
+     *
+     * @param blocks the indexes of the bases that it has, by their names
+     * @param entries the index of the last manifest
+     */
+    private record Base(Map<String, Bytes> blocks, Bytes entries) {
+        static final Base NONE = new Base(Map.of(), Bytes.EMPTY);
     }
 
     /**
@@ -59,20 +71,23 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
             return false;
         }
         Base base = examine(copy, whole.sizeBytes());
-        try {
-            assemble(
-                    base.entries().length() == 0
-                            ? whole
-                            : bundle.changesFrom(base.entries().toArray(), List.of()),
-                    copy,
-                    base.blocks().toArray());
-        } catch (IOException failed) {
-            if (base.blocks().length() == 0) {
-                throw failed;
+        Bytes arrived = base.blocks().get(ARRIVED);
+        if (arrived != null) {
+            progress.accept(
+                    "resuming; %s have already arrived"
+                            .formatted(Amounts.size(Delta.sizeBytes(arrived))));
+        }
+        Archive.Content changes =
+                base.entries().length() == 0
+                        ? whole
+                        : bundle.changesFrom(base.entries().toArray(), List.of());
+        // Another command may have replaced a base meanwhile, or a power cut may have damaged it.
+        if (!assemble(changes, copy, base.blocks())) {
+            progress.accept("the files that the machine has kept are damaged; sending all files");
+            if (!assemble(whole, copy, Map.of())) {
+                throw new IOException(
+                        "the shell of %s prints text after a command".formatted(ssh.machine()));
             }
-            // Another command may have replaced the base meanwhile.
-            progress.accept("sending all files, after: " + failed.getMessage());
-            assemble(whole, copy, new byte[0]);
         }
         return true;
     }
@@ -117,7 +132,7 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
     /** Requires room for the bundle and its files. */
     private Base examine(String copy, long sizeBytes) throws IOException, InterruptedException {
         String[] fields =
-                (FileTransfer.lastLine(ssh, SCRIPT, List.of(copy, cache, "examine")) + ",,")
+                (FileTransfer.lastLine(ssh, SCRIPT, List.of(copy, cache, "examine")) + ",,,")
                         .split(",", -1);
         try {
             long freeBytes = Long.parseLong(fields[0].strip()) << 10;
@@ -130,61 +145,85 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
                                         copy,
                                         Amounts.size(2 * sizeBytes)));
             }
-            return new Base(
-                    Bytes.of(Base64.getDecoder().decode(fields[1])),
-                    Bytes.of(Base64.getDecoder().decode(fields[2])));
+            Map<String, Bytes> blocks =
+                    new TreeMap<>(Map.of(LAST, index(fields[1]), ARRIVED, index(fields[2])));
+            blocks.values().removeIf(Bytes.EMPTY::equals);
+            return new Base(blocks, Bytes.of(Base64.getDecoder().decode(fields[3])));
         } catch (IllegalArgumentException _) {
             return Base.NONE;
         }
     }
 
-    private void assemble(Archive.Content bundle, String copy, byte[] baseIndex)
+    /** An index that was being written can end with half a byte. */
+    private static Bytes index(String hexadecimal) {
+        return Bytes.of(HexFormat.of().parseHex(hexadecimal, 0, hexadecimal.length() & ~1));
+    }
+
+    /** Returns false if the copy is wrong. Without a base, it has only what ssh has verified. */
+    private boolean assemble(Archive.Content bundle, String copy, Map<String, Bytes> bases)
             throws IOException, InterruptedException {
-        ssh.output(
-                Ssh.script(SCRIPT, List.of(copy, cache, "assemble")),
+        Ssh.Input input =
                 out -> {
                     MessageDigest digest = Digest.SHA_256.create();
-                    Instructions instructions = new Instructions(out, new ByteArrayOutputStream());
-                    byte[] index =
-                            new Delta(baseIndex, instructions, bundle.sizeBytes(), progress)
-                                    .send(blocks ->
-                                            bundle.writeTo(new DigestOutputStream(blocks, digest)));
-                    instructions.end(digest.digest(), index);
-                });
+                    Instructions instructions = new Instructions(out);
+                    new Delta(bases, instructions, bundle.sizeBytes(), progress)
+                            .send(blocks ->
+                                    bundle.writeTo(
+                                            bases.isEmpty()
+                                                    ? blocks
+                                                    : new DigestOutputStream(blocks, digest)));
+                    instructions.end(bases.isEmpty() ? new byte[0] : digest.digest());
+                };
+        return ssh.output(Ssh.script(SCRIPT, List.of(copy, cache, "assemble")), input)
+                .lines()
+                .anyMatch("right"::equals);
     }
 
     /** The input of the script's action {@code assemble}. */
-    private record Instructions(OutputStream out, ByteArrayOutputStream pending)
+    private record Instructions(
+            OutputStream out, ByteArrayOutputStream pending, ByteArrayOutputStream pendingIndex)
             implements Delta.Target {
         /** Each instruction starts a process, so blocks are sent together. */
         private static final int DATA_BYTES = 1 << 20;
 
+        Instructions(OutputStream out) {
+            this(out, new ByteArrayOutputStream(), new ByteArrayOutputStream());
+        }
+
         @Override
-        public void append(byte[] bytes, int length) throws IOException {
+        public void append(byte[] bytes, int length, byte[] index) throws IOException {
             pending.write(bytes, 0, length);
+            pendingIndex.writeBytes(index);
             if (pending.size() >= DATA_BYTES) {
                 writePending();
             }
         }
 
         @Override
-        public void copy(long offset, long lengthBytes) throws IOException {
+        public void copy(String base, long offset, long lengthBytes, byte[] index)
+                throws IOException {
             writePending();
-            writeLine("copy " + offset + " " + lengthBytes);
+            writeLine(base + " " + offset + " " + lengthBytes);
+            writeIndex(index);
         }
 
-        void end(byte[] checksum, byte[] index) throws IOException {
+        void end(byte[] checksum) throws IOException {
             writePending();
             writeLine("end " + HexFormat.of().formatHex(checksum));
-            out.write(Base64.getEncoder().encode(index));
         }
 
         private void writePending() throws IOException {
             if (pending.size() > 0) {
                 writeLine("data " + pending.size());
                 pending.writeTo(out);
+                writeIndex(pendingIndex.toByteArray());
                 pending.reset();
+                pendingIndex.reset();
             }
+        }
+
+        private void writeIndex(byte[] index) throws IOException {
+            writeLine("blocks " + HexFormat.of().formatHex(index));
         }
 
         private void writeLine(String line) throws IOException {

@@ -1,11 +1,11 @@
 package io.aplomb.platform.release;
 
-import io.aplomb.base.hash.Digest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 
@@ -18,8 +18,8 @@ import java.util.stream.LongStream;
  * SHA-256, and its length in four bytes.
  */
 final class Blocks extends OutputStream {
-    static final int HASH_BYTES = 16;
-    static final int ENTRY_BYTES = HASH_BYTES + Integer.BYTES;
+    private static final int HASH_BYTES = 16;
+    private static final int ENTRY_BYTES = HASH_BYTES + Integer.BYTES;
 
     private static final int MIN_BYTES = 32 << 10;
     private static final int MAX_BYTES = 256 << 10;
@@ -34,7 +34,7 @@ final class Blocks extends OutputStream {
             LongStream.generate(new Random(0)::nextLong).limit(256).toArray();
 
     private final Receiver receiver;
-    private final MessageDigest digest = Digest.SHA_256.create();
+    private final Hashes hashes = new Hashes();
     private final byte[] block = new byte[MAX_BYTES];
     private int blockBytes;
     private long rollingHash;
@@ -49,28 +49,58 @@ final class Blocks extends OutputStream {
         this.receiver = receiver;
     }
 
+    /** Returns the complete entries of an index. */
+    static List<byte[]> entries(byte[] index) {
+        List<byte[]> entries = new ArrayList<>();
+        for (int i = 0; i + ENTRY_BYTES <= index.length; i += ENTRY_BYTES) {
+            entries.add(Arrays.copyOfRange(index, i, i + ENTRY_BYTES));
+        }
+        return entries;
+    }
+
+    static int length(byte[] entry) {
+        return ByteBuffer.wrap(entry).getInt(HASH_BYTES);
+    }
+
     @Override
     public void write(int single) throws IOException {
-        block[blockBytes++] = (byte) single;
-        rollingHash = (rollingHash << 1) + TERMS[single & 0xff];
-        if (blockBytes == MAX_BYTES
-                || (blockBytes >= MIN_BYTES && rollingHash >>> (Long.SIZE - BOUNDARY_BITS) == 0)) {
-            endBlock();
-        }
+        write(new byte[] {(byte) single}, 0, 1);
     }
 
     @Override
     public void write(byte[] bytes, int from, int length) throws IOException {
-        for (int i = from; i < from + length; i++) {
-            write(bytes[i]);
+        for (int next = from; next < from + length; ) {
+            int limit = Math.min(from + length, next + MAX_BYTES - blockBytes);
+            int boundary = findBoundary(bytes, next, limit);
+            int count = (boundary < 0 ? limit : boundary) - next;
+            System.arraycopy(bytes, next, block, blockBytes, count);
+            blockBytes += count;
+            next += count;
+            if (boundary >= 0 || blockBytes == MAX_BYTES) {
+                endBlock();
+            }
         }
+    }
+
+    /** Returns the position after the last byte of the block, or -1 if that is not in a range. */
+    private int findBoundary(byte[] bytes, int from, int limit) {
+        int earliest = from + MIN_BYTES - blockBytes - 1;
+        long hash = rollingHash;
+        // The hash depends only on the last 64 bytes.
+        for (int i = Math.max(from, earliest - Long.SIZE); i < limit; i++) {
+            hash = (hash << 1) + TERMS[bytes[i] & 0xff];
+            if (hash >>> (Long.SIZE - BOUNDARY_BITS) == 0 && i >= earliest) {
+                return i + 1;
+            }
+        }
+        rollingHash = hash;
+        return -1;
     }
 
     private void endBlock() throws IOException {
         int length = blockBytes;
         blockBytes = 0;
-        digest.update(block, 0, length);
-        byte[] entry = Arrays.copyOf(digest.digest(), ENTRY_BYTES);
+        byte[] entry = Arrays.copyOf(hashes.of(block, length), ENTRY_BYTES);
         ByteBuffer.wrap(entry).putInt(HASH_BYTES, length);
         receiver.accept(entry, block, length);
     }

@@ -26,13 +26,23 @@ public final class Hashes {
 
     /** Like {@link #read}, and writes the bytes to another stream. */
     public String copy(InputStream in, OutputStream out, long sizeBytes) throws IOException {
+        Archive.copy(in, new DigestOutputStream(out, next(sizeBytes)), sizeBytes, buffer);
+        return HexFormat.of().formatHex(hash.digest());
+    }
+
+    /** Returns the hash of the first bytes of an array. */
+    byte[] of(byte[] bytes, int length) {
+        next(length).update(bytes, 0, length);
+        return hash.digest();
+    }
+
+    private MessageDigest next(long sizeBytes) {
         if (totalBytes < NATIVE_BYTES
                 && sizeBytes >= NATIVE_BYTES - totalBytes
                 && ThisComputer.isLinux()) {
             hash = Sha256.create().orElse(hash);
         }
         totalBytes += sizeBytes;
-        Archive.copy(in, new DigestOutputStream(out, hash), sizeBytes, buffer);
-        return HexFormat.of().formatHex(hash.digest());
+        return hash;
     }
 }

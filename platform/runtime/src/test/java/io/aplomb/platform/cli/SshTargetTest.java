@@ -75,6 +75,7 @@ class SshTargetTest {
 
     @TempDir private Path directory;
     private Path file;
+    private final List<String> progress = new ArrayList<>();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     @BeforeEach
@@ -468,6 +469,29 @@ class SshTargetTest {
     }
 
     @Test
+    void largeBundle_whoseConnectionIsLost_resumes_unlessWhatHasArrivedIsDamaged() throws Exception {
+        String start = "while [ \"$1\" != -- ]; do shift; done; ";
+        program("id", "echo 0");
+        byte[] bundle = new byte[8 << 20];
+        for (boolean damaged : List.of(false, true)) {
+            new Random(damaged ? 1 : 2).nextBytes(bundle);
+            program("ssh", start + "case $3 in *assemble) head -c 3000000 | sh -c \"$3\"; exit 255; esac; sh -c \"$3\"");
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThatThrownBy(() -> sentBytes(bundle)).hasMessageContaining("255");
+            }
+            if (damaged) {
+                Files.write(directory.resolve("cache/partial"), new byte[10]);
+            }
+            program("ssh", start + "tee \"$0.input\" | sh -c \"$3\"");
+
+            assertThat(sentBytes(bundle) >> 20).isEqualTo(damaged ? 8 : 3);
+            assertThat(directory.resolve("cache").toFile().list())
+                    .containsExactlyInAnyOrder("base", "base.blocks");
+        }
+        assertThat(progress).anyMatch(line -> line.matches("resuming; 4\\.\\d MiB have already arrived"));
+    }
+
+    @Test
     void largeBundle_refersToTheFilesOfTheLast_unlessTheyWereEdited() throws Exception {
         program("ssh", "while [ \"$1\" != -- ]; do shift; done; sh -c \"$3\"");
         program("id", "echo 0");
@@ -500,7 +524,7 @@ class SshTargetTest {
 
     private BundleTransfer transfer() {
         return new BundleTransfer(
-                new Ssh("n1", "n1", environment()), directory + "/cache", _ -> {});
+                new Ssh("n1", "n1", environment()), directory + "/cache", progress::add);
     }
 
     private long sentBytes(byte[] contents) throws Exception {
