@@ -243,32 +243,55 @@ def start_sshd():
 
 
 def dependencies():
-    """Adds an application with Express, which a real npm ci installs."""
+    """Adds an application with Express, which a real npm ci installs, and generated libraries. Its build changes one of them in place."""
+    def used():
+        """A file with several links counts once."""
+        return int(Run("du -sB1000 /srv/aplomb/releases | cut -f1", "node2").text) / 1e3
+
+    count = round(80_000 * SCALE)
     Path("shop").mkdir()
     Path("shop/package.json").write_text('{"dependencies": {"express": "4"}}')
     subprocess.run(["npm", "install", "--package-lock-only"], cwd="shop", stdout=LOG, check=True)
+    Path("shop/generate.js").write_text(f"""const fs = require('fs'), crypto = require('crypto')
+for (let i = 0; i < {count}; i++) {{
+  const directory = `node_modules/bulk-${{Math.floor(i / 100)}}/${{Math.floor(i / 10)}}`
+  fs.mkdirSync(directory, {{recursive: true}})
+  fs.writeFileSync(`${{directory}}/${{i}}.js`, crypto.randomBytes(5000).toString('hex'))
+}}
+fs.writeFileSync('node_modules/built', '')""")
+    print(f"dependencies: {count} files and {count / 100:.0f} MB, besides Express")
     registry = subprocess.check_output(["npm", "config", "get", "registry"], text=True).strip()
     platform = Path("platform.yaml").read_text()
     for name, version, word, installs, builds in (
-            ("first release of a Node application", 1, "a", 2, 2), ("a changed line", 2, "a", 0, 2), ("a changed variable", 2, "b", 0, 0)):
+            ("first release of a Node application", 1, "a", 2, 2), ("a changed line", 2, "a", 0, 2), ("another changed line", 3, "a", 0, 2),
+            ("a changed variable", 3, "b", 0, 0)):
         Path("shop/server.js").write_text(
-            f"require('express')().get('/shop/', (_, response) => response.send('{version}' + process.env.WORD)).listen(process.env.PORT)")
+            f"const text = '{version}' + process.env.WORD + require('fs').readFileSync('node_modules/built')\n"
+            "require('express')().get('/shop/', (_, response) => response.send(text)).listen(process.env.PORT)")
         Path("platform.yaml").write_text(platform.replace("applications:\n", f"""applications:
   shop:
     on: [node1, node2]
     path: /shop
     port: 8100
     files: shop
-    dependencies: {{run: npm ci, inputs: [package.json, package-lock.json], keep: node_modules, variables: [npm_config_*, NODE_*]}}
-    build: {{run: node --check server.js}}
+    dependencies: {{run: npm ci && node generate.js, inputs: [package.json, package-lock.json, generate.js], keep: node_modules, variables: [npm_config_*, NODE_*]}}
+    build: {{run: node --check server.js && printf + >>node_modules/built}}
     command: node server.js
     environment: {{WORD: {word}, npm_config_registry: "{registry}", NODE_OPTIONS: --use-openssl-ca}}
 """).replace("    health: /version", "    health: /version\n    port: 8080\n    database: portal"))
-        text = measure(name, "apply").text
-        counts = text.count("install the dependencies of shop"), text.count("build shop on")
-        print("  %d runs of npm ci, and %d builds" % counts)
+        before = used()
+        run = measure(name, "apply")
+        counts = run.text.count("install the dependencies of shop"), run.text.count("build shop on")
+        building_s = phase_seconds(run, "build shop on") if counts[1] else 0
+        print(f"  {counts[0]} runs of npm ci, and {counts[1]} builds in {building_s:.1f} s; node2 uses {used() - before:.0f} MB more")
         require(counts == (installs, builds), "another number was expected")
-        require(Run("curl -fsS http://192.0.2.100/shop/", "client").text == f"{version}{word}", "the release is not served")
+        require(Run("curl -fsS http://192.0.2.100/shop/", "client").text == f"{version}{word}+", "the release is not served")
+    modules = Run("ls -d /srv/aplomb/releases/*/shop.dependencies/node_modules", "node2").text
+    copies = [start(each, f"cp -a {modules} {COPY}; sync -f {COPY}") for each in ("node1", "node2")]
+    begun = time.time()
+    require([each.wait(LIMIT_S) for each in copies] == [0, 0], "cp has failed")
+    print(f"cp -a and sync of the dependencies on both servers: {time.time() - begun:.1f} s")
+    remove_copies()
 
 
 def file_rates(name, directory, reader):

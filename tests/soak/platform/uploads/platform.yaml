@@ -8,7 +8,7 @@ applications:
     on: [node1, node2]
     files: strapi
     dependencies:
-      # Each release has a copy, and seven complete ones would fill the lab's disk.
+      # The lab's disk is small.
       run: npm ci && find node_modules -type f -regex '.*[.]\(map\|d[.]ts\|md\)' -delete
       inputs: [package.json, package-lock.json]
       keep: node_modules

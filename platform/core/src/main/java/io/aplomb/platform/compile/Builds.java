@@ -111,7 +111,8 @@ record Builds(
                 application.deployment().dependencies().stream().toList()) {
             List<String> arguments = new ArrayList<>(dependencies.keep());
             arguments.addFirst(directory(dependencies).directory());
-            commands.add(ShellQuoting.line(ShellScripts.command("take-dependencies.sh", arguments)));
+            commands.add(
+                    ShellQuoting.line(ShellScripts.command("take-dependencies.sh", arguments)));
         }
         application
                 .deployment()

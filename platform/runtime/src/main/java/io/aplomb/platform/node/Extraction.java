@@ -78,7 +78,8 @@ public final class Extraction {
     /**
      * An unpacked release, which root alone controls, and the file of its manifest.
      *
-     * @param isPartial whether it has the {@link ArrivedFiles}, each of which is read before its use
+     * @param isPartial whether it has the {@link ArrivedFiles}, each of which is read before its
+     *     use
      */
     public record Release(Path directory, Path manifest, boolean isPartial) {
         /** Names a complete release. */

@@ -157,7 +157,8 @@ public final class Releases {
         int arrived = 0;
         for (Extraction.Release base : bases(query.series())) {
             byte[] own = base.index();
-            index.write(own, 0, Math.min(own.length, Manifest.MAX_INDEXED * Long.BYTES - index.size()));
+            index.write(
+                    own, 0, Math.min(own.length, Manifest.MAX_INDEXED * Long.BYTES - index.size()));
             arrived += base.isPartial() ? own.length / Long.BYTES : 0;
         }
         return new Base(Bytes.of(index.toByteArray()), held, arrived);
@@ -284,7 +285,10 @@ public final class Releases {
         boolean resumable = false;
         try {
             Extraction extraction = new Extraction(partial, bases);
-            if (extraction.run(series.isEmpty() ? in : new UploadStream(in)).filter(isRight).isEmpty()) {
+            if (extraction
+                    .run(series.isEmpty() ? in : new UploadStream(in))
+                    .filter(isRight)
+                    .isEmpty()) {
                 return false;
             }
             extraction.flush();

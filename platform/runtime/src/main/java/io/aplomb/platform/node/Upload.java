@@ -39,9 +39,13 @@ public record Upload(
                                 client.machine(),
                                 Releases.BASE,
                                 new Releases.BaseQuery(
-                                        artifact.digest(), series(), List.copyOf(archive.copies().values())));
+                                        artifact.digest(),
+                                        series(),
+                                        List.copyOf(archive.copies().values())));
         if (base.arrived() > 0) {
-            report("resuming; %d files and directories have already arrived".formatted(base.arrived()));
+            report(
+                    "resuming; %d files and directories have already arrived"
+                            .formatted(base.arrived()));
         }
         if (!send(archive.changesFrom(base.index().toArray(), base.copies()))) {
             report("the copy differs from the plan; sending all files");

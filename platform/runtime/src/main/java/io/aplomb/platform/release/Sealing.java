@@ -51,7 +51,8 @@ public record Sealing(SystemAccount owner, Set<Path> kept) {
             if (status.uid() == owner.uid()) {
                 Files.setAttribute(path, "unix:mode", mode & 0555);
             }
-        } else if (status.isDirectory() || (status.isFile() && !replacement.replace(path, status))) {
+        } else if (status.isDirectory()
+                || (status.isFile() && !replacement.replace(path, status))) {
             Files.setAttribute(path, "unix:uid", 0);
             Files.setAttribute(path, "unix:gid", owner.gid());
             // The account goes on reading through its group.

@@ -50,7 +50,10 @@ public record SourceTree(Path path, String name, boolean filtered) {
 
     /** The receivers of one walk. */
     private record Walk(
-            HashCache cache, Hashes hashes, Consumer<Manifest.Entry> entries, Consumer<Path> omitted) {}
+            HashCache cache,
+            Hashes hashes,
+            Consumer<Manifest.Entry> entries,
+            Consumer<Path> omitted) {}
 
     /**
      * The opening of files without following a link. It keeps the last directory open. Not
@@ -206,7 +209,10 @@ public record SourceTree(Path path, String name, boolean filtered) {
                     attributes.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
             String hash =
                     walk.cache()
-                            .hash(file, attributes, () -> hash(parent, last, attributes.size(), walk.hashes()));
+                            .hash(
+                                    file,
+                                    attributes,
+                                    () -> hash(parent, last, attributes.size(), walk.hashes()));
             walk.entries()
                     .accept(
                             new Manifest.Entry(

@@ -45,7 +45,8 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
      */
     private static final String TRY_PROGRAM =
             "program=$(command -v aplomb || find /usr/local/bin/aplomb 2>/dev/null || true);"
-                    + " [ -z \"$program\" ] || systemctl -q is-active aplomb 2>/dev/null"
+                    + " [ -z \"$program\" ] || grep -qsF %s /proc/net/unix".formatted(SOCKET)
+                    + " || systemctl -q is-active aplomb 2>/dev/null"
                     + " || (ulimit -c 0; APLOMB_JAVA_OPTS=-XX:ErrorFile=/dev/null \"$program\" --version) >/dev/null 2>&1"
                     + " || echo \"broken $program\"";
 
@@ -80,6 +81,15 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
      */
     public static RemoteMachine examine(Ssh ssh, List<Requirement> all)
             throws IOException, InterruptedException {
+        return examine(ssh, all, true);
+    }
+
+    /**
+     * Like {@link #examine(Ssh, List)}, but can leave out the {@link #versions}, for which each
+     * program is started.
+     */
+    static RemoteMachine examine(Ssh ssh, List<Requirement> all, boolean versions)
+            throws IOException, InterruptedException {
         List<Requirement> own =
                 all.stream().filter(each -> each.machine().equals(ssh.machine())).toList();
         List<String> signs = new ArrayList<>(DATA_DIRECTORIES);
@@ -95,7 +105,7 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
         for (Requirement each : own) {
             signs.addAll(each.anyOf());
             unfinishedSign(each).ifPresent(signs::add);
-            if (PackageVersions.of(each).isPresent()) {
+            if (versions && PackageVersions.of(each).isPresent()) {
                 each.anyOf().forEach(program -> signs.add(VERSION + program));
             }
         }

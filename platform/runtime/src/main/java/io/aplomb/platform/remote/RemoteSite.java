@@ -23,8 +23,8 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
             "umask 022; mkdir -p /etc/aplomb; for each; do echo $each; done >%1$s.new; mv %1$s.new %1$s";
 
     /**
-     * Examines the machines in turn, since ssh may ask a question for each. Once there is a
-     * cluster, one of its nodes is enough.
+     * Examines the machines. Once there is a cluster, one of its nodes is enough. The versions of
+     * their programs are only examined if something is to be installed.
      *
      * @param warnings receives the reasons for which the others are left out
      */
@@ -34,19 +34,20 @@ public record RemoteSite(Platform platform, List<RemoteMachine> machines) {
             Map<String, String> environment,
             Consumer<String> warnings)
             throws IOException, InterruptedException {
-        List<RemoteMachine> machines = new ArrayList<>();
-        List<String> problems = new ArrayList<>();
+        List<Ssh> all = new ArrayList<>();
         for (String name : platform.machines().keySet()) {
-            Ssh ssh = Ssh.to(name, platform.address(name), environment);
-            try {
-                machines.add(RemoteMachine.examine(ssh, requirements));
-            } catch (Ssh.RestrictedException refused) {
-                throw refused;
-            } catch (IOException failed) {
-                problems.add(String.valueOf(failed.getMessage()));
-            }
+            all.add(Ssh.to(name, platform.address(name), environment));
         }
-        RemoteSite site = new RemoteSite(platform, List.copyOf(machines));
+        Survey survey = Survey.of(all, ssh -> RemoteMachine.examine(ssh, requirements, false));
+        List<String> problems = new ArrayList<>(survey.problems());
+        if (!new RemoteSite(platform, survey.machines()).installations().isEmpty()) {
+            survey =
+                    Survey.of(
+                            survey.machines().stream().map(RemoteMachine::ssh).toList(),
+                            ssh -> RemoteMachine.examine(ssh, requirements));
+            problems.addAll(survey.problems());
+        }
+        RemoteSite site = new RemoteSite(platform, survey.machines());
         if (!problems.isEmpty() && site.member().isEmpty()) {
             throw unreachable(problems);
         }

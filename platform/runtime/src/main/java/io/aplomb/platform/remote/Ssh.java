@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -51,9 +52,16 @@ public record Ssh(
     /** The exit code with which a machine refuses a command to a colleague's key; EX_NOPERM. */
     public static final int RESTRICTED = 77;
 
-    /** A machine that does not answer ends a command after 15 s, or after a minute of silence. */
+    /** The time after which a machine that does not answer is given up. */
+    static final Duration CONNECT_LIMIT = Duration.ofSeconds(15);
+
+    /** A command also ends after a minute of silence. */
     private static final List<String> OPTIONS =
-            List.of("-o", "ConnectTimeout=15", "-o", "ServerAliveInterval=20");
+            List.of(
+                    "-o",
+                    "ConnectTimeout=" + CONNECT_LIMIT.toSeconds(),
+                    "-o",
+                    "ServerAliveInterval=20");
 
     private static final String AS_ROOT =
             "[ \"$(id -u)\" = 0 ] && exec \"$@\"; exec sudo -n -- \"$@\"";
@@ -119,6 +127,19 @@ public record Ssh(
     /** Returns this access for a user who has a colleague's key. */
     Ssh asRestricted() {
         return new Ssh(machine, destination, environment, sharing, true);
+    }
+
+    /**
+     * Returns an access that fails instead of asking for a password or a confirmation. There is
+     * none through a jump host, whose {@code ssh} would still ask.
+     */
+    Optional<Ssh> withoutQuestions() throws IOException, InterruptedException {
+        if (settings().stream().anyMatch(line -> line.matches("proxy(jump|command) .*"))) {
+            return Optional.empty();
+        }
+        List<String> options = new ArrayList<>(sharing);
+        options.addAll(List.of("-o", "BatchMode=yes"));
+        return Optional.of(new Ssh(machine, destination, environment, options, restricted));
     }
 
     private List<String> settings() throws IOException, InterruptedException {

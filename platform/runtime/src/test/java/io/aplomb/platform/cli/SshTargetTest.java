@@ -430,6 +430,35 @@ class SshTargetTest {
     }
 
     @Test
+    void apply_examinesAtOnce_andThenInTurnWhereSshMayAsk() throws IOException {
+        String known = "has python3\n" + MEMBER + RUNNING;
+        Files.writeString(directory.resolve("n1"), "name n1\n" + known);
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + known);
+        // Each attempt without questions waits for the other, and n1 needs a password.
+        String together =
+                """
+                case $* in *BatchMode=yes*) echo >>silent
+                  for i in $(seq 3000); do [ $(wc -l <silent) = 2 ] && break; sleep 0.1; done
+                  case $* in *'-- n1 '*) exit 255 ;; esac ;;
+                *'uname -n'*) printf %s "$*" | grep -o -e '-- [n1][^ ]*' >>asked ;; esac
+                while\
+                """;
+        program("ssh", SSH.replace("while", together));
+
+        assertThat(run("apply", file.toString())).as(printed()).isZero();
+        assertThat(printed()).doesNotContain("Warning: ssh");
+        assertThat(directory.resolve("asked")).hasContent("-- n1");
+
+        program(
+                "ssh",
+                SSH.replace("while", together)
+                        .replace("= -G ]; then", "= -G ]; then echo proxyjump j;"));
+        assertThat(run("apply", file.toString())).as(printed()).isZero();
+        assertThat(directory.resolve("silent")).hasSize(2);
+        assertThat(directory.resolve("asked")).hasContent("-- n1\n-- n1\n-- 192.0.2.12");
+    }
+
+    @Test
     void app_usesTheNextMachine_andSendsThePage() throws IOException {
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
         Path page = Files.writeString(directory.resolve("page"), "<p>Soon");
@@ -469,13 +498,17 @@ class SshTargetTest {
     }
 
     @Test
-    void largeBundle_whoseConnectionIsLost_resumes_unlessWhatHasArrivedIsDamaged() throws Exception {
+    void largeBundle_whoseConnectionIsLost_resumes_unlessWhatHasArrivedIsDamaged()
+            throws Exception {
         String start = "while [ \"$1\" != -- ]; do shift; done; ";
         program("id", "echo 0");
         byte[] bundle = new byte[8 << 20];
         for (boolean damaged : List.of(false, true)) {
             new Random(damaged ? 1 : 2).nextBytes(bundle);
-            program("ssh", start + "case $3 in *assemble) head -c 3000000 | sh -c \"$3\"; exit 255; esac; sh -c \"$3\"");
+            program(
+                    "ssh",
+                    start
+                            + "case $3 in *assemble) head -c 3000000 | sh -c \"$3\"; exit 255; esac; sh -c \"$3\"");
             for (int attempt = 0; attempt < 2; attempt++) {
                 assertThatThrownBy(() -> sentBytes(bundle)).hasMessageContaining("255");
             }
@@ -488,7 +521,8 @@ class SshTargetTest {
             assertThat(directory.resolve("cache").toFile().list())
                     .containsExactlyInAnyOrder("base", "base.blocks");
         }
-        assertThat(progress).anyMatch(line -> line.matches("resuming; 4\\.\\d MiB have already arrived"));
+        assertThat(progress)
+                .anyMatch(line -> line.matches("resuming; 4\\.\\d MiB have already arrived"));
     }
 
     @Test

@@ -85,7 +85,8 @@ class SharedDependenciesTest {
 
     /** Returns the build of a new version, once its files and its dependencies are there. */
     private Build prepare(String script) throws Exception {
-        Files.writeString(directory.resolve("web/build"), "set -e # %d\n".formatted(++versions) + script);
+        Files.writeString(
+                directory.resolve("web/build"), "set -e # %d\n".formatted(++versions) + script);
         Source source = Source.read(directory.resolve("platform.yaml").toString());
         Desired desired = source.compile(source.contents().main());
         for (Artifact artifact : Objects.requireNonNull(desired.artifacts().get("n1"))) {
@@ -120,7 +121,8 @@ class SharedDependenciesTest {
     private static String asNobody(Path in, String script) throws Exception {
         List<String> command = new ArrayList<>(SystemAccount.named("nobody").commandPrefix());
         command.addAll(List.of("/bin/sh", "-c", "cd \"$0\" || exit; " + script, in.toString()));
-        return String.join(" ", SystemPrograms.run(command.toArray(String[]::new)).lines().toList());
+        return String.join(
+                " ", SystemPrograms.run(command.toArray(String[]::new)).lines().toList());
     }
 
     private boolean isShared(Path release, String name) throws IOException {

@@ -211,7 +211,8 @@ class UploadTest {
     }
 
     @Test
-    void interruptedUpload_resumes_alsoWithAnotherDaemon_andAfterShorterAttempts() throws Exception {
+    void interruptedUpload_resumes_alsoWithAnotherDaemon_andAfterShorterAttempts()
+            throws Exception {
         writeFiles(0);
         interruptAfter(5);
         releases = new Releases(directory.resolve("releases"), Runnable::run);
