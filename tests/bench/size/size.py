@@ -416,11 +416,40 @@ def back_up_database():
         return measure("backup, with its trial", "backup run database")
 
 
-def backup():
-    run = back_up_database()
+def copy_seconds(run):
+    """Returns the time of a backup up to the end of its copy."""
     storing = [index for index, (_, line) in enumerate(run.lines) if "storing db:" in line]
     require(storing, "the backup has shown no progress")
-    stored_s = run.lines[storing[-1] + 1][0]
+    return run.lines[storing[-1] + 1][0]
+
+
+def pgbackrest_backup(kind, level=3):
+    """Aplomb's copy has the WAL that makes it consistent. The server has no archive_command, so this pushes those segments."""
+    options = f"--pg1-path={DATA} --compress-type=zst --compress-level={level}"
+    return own_tool(f"""
+        {PGBACKREST} {options} {PG_SOCKET} --process-max=$(nproc) --start-fast --no-archive-check --type={kind} backup
+        read -r first _ last < <({PGBACKREST} info | sed -n 's|.*wal start/stop: ||p' | tail -n1)
+        for segment in $(ls {DATA}/pg_wal | grep -x '[0-9A-F]*' | sed -n "/$first/,\\$p" | sed "/$last/q"); do
+            {PGBACKREST} {options} archive-push {DATA}/pg_wal/$segment
+        done""")
+
+
+def compare_with_pgbackrest(stored_s, restored_s, level):
+    """Returns the seconds of pgBackRest's full backup. Like Aplomb's, its restore ends with a recovered server that is shut down."""
+    remove_copies()
+    own_tool(f"{PGBACKREST} --pg1-path={DATA} {PG_SOCKET} stanza-create")
+    full_s = pgbackrest_backup("full", level)
+    compare(stored_s, f"pgBackRest's backup at level {level}", full_s)
+    files_s = own_tool(f"{PGBACKREST} --pg1-path=$PWD/data --process-max=$(nproc) --target-timeline=current restore")
+    recovery_s = own_tool(f"{PGBACKREST.split()[0]} /usr/lib/postgresql/$(cat data/PG_VERSION)/bin/postgres --single -D $PWD/data postgres </dev/null")
+    compare(restored_s, f"pgBackRest's restore, of which {recovery_s:.1f} s are the recovery", files_s + recovery_s)
+    own_tool("rm -r data")
+    return full_s
+
+
+def backup():
+    run = back_up_database()
+    stored_s = copy_seconds(run)
     restic = "RESTIC_PASSWORD=benchmark restic --no-cache --quiet --repo=repository"
     with steady_writes():
         own_tool(restic + " init")
@@ -432,13 +461,18 @@ def backup():
         name = re.search(r"backup (\w+) is verified", run.text)[1]
         restored_s = measure("restore", f"backup restore database {name} --into node1:{COPY}").seconds
         compare(restored_s, "the engine's tool", tool_s)
-        remove_copies()
         if ENGINE == "postgresql":
-            own_tool(f"{PGBACKREST} --pg1-path={DATA} {PG_SOCKET} stanza-create")
-            compare(stored_s, "pgBackRest's backup", own_tool(
-                f"{PGBACKREST} --pg1-path={DATA} {PG_SOCKET} --process-max=$(nproc) --compress-type=zst --start-fast --no-archive-check backup"))
-            compare(restored_s, "pgBackRest's restore", own_tool(f"{PGBACKREST} --pg1-path=$PWD/data --process-max=$(nproc) restore"))
-            remove_copies()
+            # Level 1 is Aplomb's, and level 3 is pgBackRest's default.
+            compare_with_pgbackrest(stored_s, restored_s, 1)
+            full_s = compare_with_pgbackrest(stored_s, restored_s, 3)
+    # The client would change all parts of the table, so it does not run.
+    if ENGINE == "postgresql":
+        for kind, rows in ("scattered", "id % 100 = 0"), ("adjacent", f"id < {TABLE_ROWS // 100}"):
+            sql(f"UPDATE bulk SET body = reverse(body) WHERE {rows}")
+            later_s = copy_seconds(measure(f"backup after a change of 1 % of the rows, {kind}, with its trial", "backup run database"))
+            compare(later_s, "pgBackRest's full backup", full_s)
+            compare(later_s, "pgBackRest's incremental backup", pgbackrest_backup("incr"))
+    remove_copies()
 
 
 def logs():

@@ -25,6 +25,9 @@ public record ClusterVersion(int number, Map<String, VersionRange> announced) {
     /** The version that adds kinds of alarms, and the kinds of a database server's problems. */
     public static final int PROBLEM_KINDS = 5;
 
+    /** The version from which every node can restore a backup that zstd has compressed. */
+    public static final int COMPRESSED_DUMPS = PROBLEM_KINDS;
+
     /** The highest version of this build. packaging/assemble.sh reads this constant. */
     public static final int LATEST = PROBLEM_KINDS;
 

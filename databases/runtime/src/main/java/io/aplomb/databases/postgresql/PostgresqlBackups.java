@@ -159,6 +159,11 @@ public final class PostgresqlBackups implements BackupEngine, BackupEngine.Sql {
                 holder::close);
     }
 
+    @Override
+    public boolean prefersZstd() {
+        return true;
+    }
+
     /** The server's statistics would not do: they ignore a file that has only one wrong page. */
     @Override
     public boolean showsDamage(IOException failure) {

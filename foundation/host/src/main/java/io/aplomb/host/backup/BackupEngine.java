@@ -157,6 +157,14 @@ public interface BackupEngine {
     /** Prepares a copy of the primary, or of a {@linkplain DatabaseCatalog#replica replica}. */
     Dump dump(Path work) throws IOException, InterruptedException;
 
+    /**
+     * Returns whether a {@link #dump} is to be compressed before it is stored. That is faster, and
+     * a small change then stores more data again.
+     */
+    default boolean prefersZstd() {
+        return false;
+    }
+
     /** Returns whether a {@link #dump} has failed because the server's data is damaged. */
     default boolean showsDamage(IOException failure) {
         return false;

@@ -287,6 +287,9 @@ public record Requirement(
         void backups(Platform platform, Backups backups) {
             install(platform.nodes(), "restic", "restic");
             platform.database().ifPresent(each -> install(each.on(), "fuse3", "fusermount"));
+            platform.database()
+                    .filter(each -> each.engine() == Engine.POSTGRESQL)
+                    .ifPresent(each -> install(each.on(), "zstd", "zstd"));
             platform.files()
                     .ifPresent(_ -> install(platform.applicationMachines(), "rsync", "rsync"));
             if (backups.location().startsWith("sftp:")) {

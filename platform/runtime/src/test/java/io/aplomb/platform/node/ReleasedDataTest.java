@@ -38,6 +38,7 @@ import io.aplomb.storage.backup.Job;
 import io.aplomb.storage.backup.RestorePoint;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.node.RepositoryContents;
+import io.aplomb.storage.restic.Dumps;
 import io.aplomb.storage.restic.Repository;
 import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.restic.Supplement;
@@ -247,7 +248,7 @@ class ReleasedDataTest {
                         .filter(it -> it.isPartOf(point.backup()))
                         .findFirst()
                         .orElseThrow();
-        contents.restic()
+        new Dumps(contents.restic())
                 .feed(
                         base,
                         List.of(

@@ -6,7 +6,6 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.aplomb.base.BundledText;
 import io.aplomb.base.text.Amounts;
-import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.storage.backup.RepositoryLock;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -325,16 +325,6 @@ public final class Restic implements AutoCloseable {
         return summary(tail("output"));
     }
 
-    /** Stores the output of a program. If that fails, restic may still write a snapshot. */
-    public Stored storeOutput(BackupEngine.Dump dump, Map<String, String> tags)
-            throws IOException, InterruptedException {
-        pipe(
-                withoutSecrets(dump.command()),
-                backup(tags, List.of("--stdin", "--stdin-filename=" + dump.fileName())),
-                dump.environment());
-        return summary(tail("output"));
-    }
-
     /** Stores a text, without writing it to a local disk. */
     public Stored storeText(String text, Map<String, String> tags)
             throws IOException, InterruptedException {
@@ -342,7 +332,7 @@ public final class Restic implements AutoCloseable {
                 execute(backup(tags, List.of("--stdin", "--stdin-filename=" + TEXT_FILE)), text));
     }
 
-    private List<String> backup(Map<String, String> tags, List<String> arguments) {
+    List<String> backup(Map<String, String> tags, List<String> arguments) {
         List<String> command = command("backup", "--json");
         new TreeMap<>(tags)
                 .forEach((key, value) ->
@@ -355,7 +345,7 @@ public final class Restic implements AutoCloseable {
         return command;
     }
 
-    private static Stored summary(String output) throws IOException {
+    static Stored summary(String output) throws IOException {
         JsonObject summary =
                 lastMessage(output, "summary")
                         .orElseThrow(() -> new IOException("restic has reported no snapshot"));
@@ -388,9 +378,10 @@ public final class Restic implements AutoCloseable {
     /** Like {@link #progress()}, with an estimate of the total, which restic lacks for a dump. */
     public String progress(long estimatedBytes) {
         try {
+            OptionalLong uncompressed = new Dumps(this).uncompressedBytes();
             return lastMessage(tail("output"), "status")
                     .filter(status -> status.has("bytes_done") && status.has("seconds_elapsed"))
-                    .map(status -> describe(status, estimatedBytes))
+                    .map(status -> describe(status, uncompressed, estimatedBytes))
                     .orElse("");
         } catch (IOException _) {
             return "";
@@ -408,10 +399,11 @@ public final class Restic implements AutoCloseable {
         }
     }
 
-    private static String describe(JsonObject status, long estimatedBytes) {
+    private static String describe(
+            JsonObject status, OptionalLong uncompressed, long estimatedBytes) {
         long totalBytes = status.has("total_bytes") ? status.get("total_bytes").getAsLong() : 0;
         return Amounts.progress(
-                status.get("bytes_done").getAsLong(),
+                uncompressed.orElse(status.get("bytes_done").getAsLong()),
                 totalBytes > 0 ? totalBytes : estimatedBytes,
                 TimeUnit.SECONDS.toMillis(status.get("seconds_elapsed").getAsLong()));
     }
@@ -419,15 +411,6 @@ public final class Restic implements AutoCloseable {
     /** Returns the text of a snapshot that {@link #storeText} has written. */
     public String readText(String snapshot) throws IOException, InterruptedException {
         return query("", "dump", "--no-lock", snapshot, "/" + TEXT_FILE);
-    }
-
-    /** Passes the file of a snapshot that {@link #storeOutput} has written to a program. */
-    public void feed(Snapshot snapshot, List<String> consumer)
-            throws IOException, InterruptedException {
-        pipe(
-                command("dump", "--no-lock", snapshot.id(), snapshot.paths().getFirst()),
-                withoutSecrets(consumer),
-                Map.of());
     }
 
     /**
@@ -651,22 +634,6 @@ public final class Restic implements AutoCloseable {
         return command;
     }
 
-    /**
-     * Returns the command without restic's secrets in its environment. The database's account must
-     * not see the keys of the repository.
-     */
-    private static List<String> withoutSecrets(List<String> command) {
-        return Stream.concat(
-                        Stream.of(
-                                "env",
-                                "--unset=RESTIC_PASSWORD",
-                                "--unset=RESTIC_REPOSITORY",
-                                "--unset=AWS_ACCESS_KEY_ID",
-                                "--unset=AWS_SECRET_ACCESS_KEY"),
-                        command.stream())
-                .toList();
-    }
-
     String query(String input, String... arguments) throws IOException, InterruptedException {
         return execute(command(arguments), input);
     }
@@ -765,7 +732,7 @@ public final class Restic implements AutoCloseable {
         }
     }
 
-    private String tail(String name) throws IOException {
+    String tail(String name) throws IOException {
         try (InputStream in = Files.newInputStream(file(name))) {
             in.skipNBytes(Math.max(0, Files.size(file(name)) - TAIL_BYTES));
             return new String(in.readNBytes(TAIL_BYTES), StandardCharsets.UTF_8);

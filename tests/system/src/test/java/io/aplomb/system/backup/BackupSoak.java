@@ -300,6 +300,7 @@ class BackupSoak {
             failTheDump(lab);
             leaveALock(lab);
             loseTheDestination(lab);
+            removeZstd(lab);
         }
     }
 
@@ -323,6 +324,20 @@ class BackupSoak {
         assertThat(lab.status("main").verified().lastAtMs()).isEqualTo(goodMs);
         onServers(lab, "mv %1$s.real %1$s".formatted(program));
         lab.backup("set main max-age=off");
+    }
+
+    /** Without zstd, a backup has the format of release 1.0.0-rc3. */
+    private static void removeZstd(BackupLab lab) throws Exception {
+        String names = lab.restic("snapshots --json --tag kind=base") + " | jq -r '.[-1].paths[0]'";
+        assertThat(lab.sh("db3", names).strip()).isEqualTo("/base.tar.zst");
+        onServers(lab, "mv /usr/bin/zstd /usr/bin/zstd.away");
+        assertThat(lab.tryBackup("restore main --into db1:/var/lib/postgresql/copy").text())
+                .contains("install the package zstd");
+        lab.backup("run main");
+        assertThat(lab.sh("db3", names).strip()).isEqualTo("/base.tar");
+        onServers(lab, "mv /usr/bin/zstd.away /usr/bin/zstd");
+        assertThat(lab.backup("restore main --into db1:/var/lib/postgresql/copy"))
+                .contains("is restored");
     }
 
     private static void onServers(BackupLab lab, String script) throws IOException {

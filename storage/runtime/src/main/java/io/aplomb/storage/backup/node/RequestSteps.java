@@ -1,5 +1,6 @@
 package io.aplomb.storage.backup.node;
 
+import io.aplomb.cluster.controller.ClusterVersion;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.backup.BackupEngine;
 import io.aplomb.host.backup.DatabaseCatalog;
@@ -14,6 +15,7 @@ import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
 import io.aplomb.storage.restic.DamageException;
+import io.aplomb.storage.restic.Dumps;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.LockedException;
 import io.aplomb.storage.restic.Restic;
@@ -307,7 +309,11 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
             ScratchDirectory.requireSpace(scratch.path(), engine.dumpSpaceBytes());
             engine.awaitLog(job.archive().position());
             try (BackupEngine.Dump dump = engine.dump(scratch.share(engine.account()))) {
-                Restic.Stored stored = context.restic().storeOutput(dump, tags);
+                Dumps dumps = new Dumps(context.restic());
+                Restic.Stored stored =
+                        engine.prefersZstd() && canCompress()
+                                ? dumps.storeCompressed(dump, tags)
+                                : dumps.store(dump, tags);
                 return new StoredCopy(
                         stored,
                         "",
@@ -320,6 +326,12 @@ record RequestSteps(NodeContext local, Runs runs, Task task) {
                 throw failed;
             }
         }
+    }
+
+    /** A node of release 1.0.0-rc3 cannot restore a compressed dump. */
+    private boolean canCompress() {
+        return local.node().state().clusterVersion().number() >= ClusterVersion.COMPRESSED_DUMPS
+                && Dumps.hasZstd();
     }
 
     private String verify(RunContext context, String snapshot)

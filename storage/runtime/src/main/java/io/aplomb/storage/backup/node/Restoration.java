@@ -12,6 +12,7 @@ import io.aplomb.storage.backup.LogChain;
 import io.aplomb.storage.backup.Run;
 import io.aplomb.storage.backup.Snapshot;
 import io.aplomb.storage.backup.Source;
+import io.aplomb.storage.restic.Dumps;
 import io.aplomb.storage.restic.FileRestore;
 import io.aplomb.storage.restic.GuardedDirectory;
 import io.aplomb.storage.restic.ScratchDirectory;
@@ -448,7 +449,7 @@ record Restoration(RunContext context) {
         return SpaceGuard.run(
                 data,
                 () -> {
-                    context.restic().feed(base, engine.unpack(data));
+                    new Dumps(context.restic()).feed(base, engine.unpack(data));
                     return replay(engine, work, data, replay);
                 });
     }
