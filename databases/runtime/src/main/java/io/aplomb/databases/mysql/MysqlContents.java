@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Contents} of MariaDB, MySQL and Galera.
@@ -52,6 +53,16 @@ final class MysqlContents implements Contents {
     private String schemaChanges = "";
 
     private String heldTable = "";
+
+    /** The result of the last {@link #chunk}; null once a {@link #summary} has followed it. */
+    private @Nullable Chosen latest;
+
+    /** A chunk with its layout, which takes longer to read than a small table does. */
+    private record Chosen(String table, String range, TableLayout layout) {
+        boolean is(Chunk chunk) {
+            return table.equals(chunk.table()) && range.equals(chunk.range());
+        }
+    }
 
     MysqlContents(Instance instance) {
         this.engine = instance.environment().settings().engine();
@@ -127,21 +138,27 @@ final class MysqlContents implements Contents {
     @Override
     public Chunk chunk(String table, String cursor, int rows) throws IOException {
         TableLayout layout = reader.run(session -> layout(session, table));
+        Chunk chunk = chunk(table, layout, cursor, rows);
+        latest = new Chosen(table, chunk.range(), layout);
+        return chunk;
+    }
+
+    private Chunk chunk(String table, TableLayout layout, String cursor, int rows)
+            throws IOException {
         String key = layout.keyDefinition();
         if (key.isEmpty()) {
             return new Chunk(table, SEPARATOR + SEPARATOR, "", false);
         }
         boolean continues = cursor.startsWith(key + SEPARATOR);
         String after = continues ? parts(cursor).get(1) : "";
-        String end = continues ? parts(cursor).get(2) : keyAt(layout, "TRUE", "DESC", 0);
         String last = keyAt(layout, layout.between(after, ""), "ASC", rows - 1);
+        if (last.isEmpty()) {
+            return new Chunk(table, String.join(SEPARATOR, key, after, ""), "", false);
+        }
+        String end = continues ? parts(cursor).get(2) : keyAt(layout, "TRUE", "DESC", 0);
         boolean more =
-                !last.isEmpty()
-                        && !end.isEmpty()
-                        && !keyAt(layout, layout.between(last, end), "ASC", 0).isEmpty();
-        if (!more
-                && !last.isEmpty()
-                && keyAt(layout, layout.between(last, ""), "ASC", 0).isEmpty()) {
+                !end.isEmpty() && !keyAt(layout, layout.between(last, end), "ASC", 0).isEmpty();
+        if (!more && keyAt(layout, layout.between(last, ""), "ASC", 0).isEmpty()) {
             last = ""; // includes the rows that only a replica has
         }
         return new Chunk(
@@ -169,7 +186,12 @@ final class MysqlContents implements Contents {
     @Override
     public Rows summary(Chunk chunk) throws IOException {
         List<String> range = parts(chunk.range());
-        TableLayout layout = layout(chunk.table(), range.getFirst());
+        Chosen chosen = latest;
+        latest = null;
+        TableLayout layout =
+                chosen != null && chosen.is(chunk)
+                        ? chosen.layout()
+                        : layout(chunk.table(), range.getFirst());
         return read(
                 "SELECT '' AS k, %s AS d, SUM(%s) AS b FROM %s WHERE %s"
                         .formatted(

@@ -63,9 +63,29 @@ final class PostgresqlContents implements Contents {
     private static final String HAS_CHECK =
             "to_regprocedure('%s(regclass, boolean)') IS NOT NULL".formatted(CHECK_INDEX);
 
+    /** The size of an index and its table up to which their check takes a few milliseconds. */
+    private static final int SMALL_BYTES = 256 << 10;
+
+    private static final String CHECK_IF_SMALL =
+            "CASE WHEN pg_relation_size(t.oid) + pg_relation_size(c.oid) <= %d THEN %s(c.oid, true) IS NOT NULL END"
+                    .formatted(SMALL_BYTES, CHECK_INDEX);
+
+    /** The parameters are the expressions for two columns, and for the OID of the table. */
+    private static final String INDEXES =
+            """
+            SELECT i.indexrelid, c.relname, %s AS checked, %s AS checkable,
+                   (c.relpages + t.relpages)::bigint * current_setting('block_size')::int AS bytes
+            FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid JOIN pg_class t ON t.oid = i.indrelid
+            WHERE (t.oid = %3$s OR t.oid = (SELECT reltoastrelid FROM pg_class WHERE oid = %3$s))
+              AND i.indisvalid AND i.indisready AND c.relam = (SELECT oid FROM pg_am WHERE amname = 'btree')
+            """;
+
     private final Environment environment;
     private final Instance instance;
     private final VerifyingSession session;
+
+    /** The last database in which the function {@link #CHECK_INDEX} was found. */
+    private String checkableDatabase = "";
 
     private String heldTable = "";
     private String heldRow = "";
@@ -165,11 +185,14 @@ final class PostgresqlContents implements Contents {
                         .formatted(name.oid());
         Matcher left =
                 match(RANGE, cursor.isEmpty() ? session.text(name.database(), pages) : cursor);
+        long end = Long.parseLong(left.group(2));
         long next = Long.parseLong(left.group(1)) + Math.max(1, rows / ROWS_PER_PAGE);
+        // The page after the end, which only a replica could have, needs no chunk of its own.
+        next += next == end ? 1 : 0;
         return new Chunk(
                 table,
                 left.group(1) + "-" + next,
-                next <= Long.parseLong(left.group(2)) ? next + "-" + left.group(2) : "",
+                next < end ? next + "-" + end : "",
                 false);
     }
 
@@ -298,16 +321,7 @@ final class PostgresqlContents implements Contents {
         if (!session.exists(name.database())) {
             return Checked.NOTHING;
         }
-        List<Session.Row> indexes =
-                session.rows(
-                        name.database(),
-                        """
-                        SELECT i.indexrelid, c.relname, %s AS checkable, (c.relpages + t.relpages)::bigint * current_setting('block_size')::int AS bytes
-                        FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid JOIN pg_class t ON t.oid = i.indrelid
-                        WHERE (t.oid = %2$s OR t.oid = (SELECT reltoastrelid FROM pg_class WHERE oid = %2$s))
-                          AND i.indisvalid AND i.indisready AND c.relam = (SELECT oid FROM pg_am WHERE amname = 'btree')
-                        """
-                                .formatted(HAS_CHECK, name.oid()));
+        List<Session.Row> indexes = indexes(name);
         List<Finding> findings = new ArrayList<>();
         long sizeBytes = 0;
         for (Session.Row index : indexes) {
@@ -317,11 +331,14 @@ final class PostgresqlContents implements Contents {
                 findings.add(new Finding(Kind.EXCLUDED, "", reason));
                 break;
             }
+            checkableDatabase = name.database();
             try {
-                session.rows(
-                        name.database(),
-                        "SELECT %s(%s::oid::regclass, true)"
-                                .formatted(CHECK_INDEX, index.get("indexrelid")));
+                if (!index.is("checked")) {
+                    session.rows(
+                            name.database(),
+                            "SELECT %s(%s::oid::regclass, true)"
+                                    .formatted(CHECK_INDEX, index.get("indexrelid")));
+                }
             } catch (DamagedException damage) {
                 findings.add(new Finding(Kind.DAMAGED, table, String.valueOf(damage.getMessage())));
             } catch (IOException failed) {
@@ -332,6 +349,23 @@ final class PostgresqlContents implements Contents {
             sizeBytes += index.number("bytes");
         }
         return new Checked(findings, sizeBytes);
+    }
+
+    /**
+     * Lists the B-tree indexes of a table. The same statement checks the small ones, for which
+     * another statement would take longer than the check.
+     */
+    private List<Session.Row> indexes(Name name) throws IOException {
+        if (name.database().equals(checkableDatabase)) {
+            try {
+                return session.rows(
+                        name.database(), INDEXES.formatted(CHECK_IF_SMALL, HAS_CHECK, name.oid()));
+            } catch (IOException _) {
+                // The checks of the single indexes will tell which of them fail.
+                checkableDatabase = "";
+            }
+        }
+        return session.rows(name.database(), INDEXES.formatted("false", HAS_CHECK, name.oid()));
     }
 
     @Override

@@ -151,6 +151,8 @@ final class PostgresqlObstaclesTest {
                     CREATE TABLE busy AS SELECT i, 0 AS n FROM generate_series(1, 2000) i;
                     CREATE TABLE "Stale" (i int PRIMARY KEY, n int);
                     INSERT INTO "Stale" SELECT i, 0 FROM generate_series(1, 2000) i;
+                    -- After the first index of a database, the small ones are checked together.
+                    CREATE TABLE first (i int PRIMARY KEY);
                     CREATE TABLE indexed (i int CONSTRAINT stale_index PRIMARY KEY);
                     INSERT INTO indexed VALUES (1);
                     CREATE TABLE torn AS SELECT 1 AS i;
