@@ -25,6 +25,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Backups of a PostgreSQL server: a tar file of pg_basebackup, and WAL files. Thread-safe.
@@ -32,6 +34,8 @@ import java.util.regex.Pattern;
  * <p>Source: PostgreSQL manual, "Continuous Archiving and Point-in-Time Recovery".
  */
 public final class PostgresqlBackups implements BackupEngine, BackupEngine.Sql {
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresqlBackups.class);
+
     private static final Pattern WRONG_CHECKSUM =
             Pattern.compile("checksum (error occurred|verification fail)");
 
@@ -80,6 +84,14 @@ public final class PostgresqlBackups implements BackupEngine, BackupEngine.Sql {
 
     /** The time for which a replica that is behind may replay no heartbeat. */
     private static final Duration REPLAY_LIMIT = Duration.ofMinutes(5);
+
+    /** The first version with the functions that {@link Initializer} grants to replicas. */
+    private static final int BACKUP_FUNCTIONS_VERSION = 15;
+
+    /** The WAL in a copy is not worth a checkpoint up to a twentieth of the data, or 64 MiB. */
+    private static final int WAL_DIVISOR = 20;
+
+    private static final long MIN_WAL_BYTES = 64 << 20;
 
     private final Environment environment;
     private final Installation installation;
@@ -180,20 +192,44 @@ public final class PostgresqlBackups implements BackupEngine, BackupEngine.Sql {
         Optional<WalArchive.End> end =
                 WalArchive.End.parse(position).filter(each -> each.identity().equals(identity));
         try (Session session = connect()) {
+            if (!session.holds("pg_is_in_recovery()")) {
+                return;
+            }
+            checkpointPrimary();
             String replayed =
                     "pg_last_wal_replay_lsn() >= '%s' AND (SELECT at_ms FROM aplomb.heartbeat) >= %d"
                             .formatted(
                                     end.map(each -> each.lsn().toString()).orElse("0/0"),
                                     System.currentTimeMillis());
-            if (!session.holds("pg_is_in_recovery()")) {
-                return;
-            }
             Poll poll = new Poll(REPLAY_LIMIT);
             while (!session.holds(replayed)) {
                 poll.progress(session.text("SELECT at_ms FROM aplomb.heartbeat"));
                 poll.pauseOrFail("the replica has not caught up with the primary");
             }
             var _ = session.rowsWithin(Duration.ofHours(1), "CHECKPOINT");
+        }
+    }
+
+    /**
+     * Requests a checkpoint of the primary if its last one is far behind. The copy of a standby
+     * includes all WAL since that checkpoint, and each restore replays it. A failure only leaves
+     * the copy larger.
+     */
+    private void checkpointPrimary() {
+        if (installation.version() < BACKUP_FUNCTIONS_VERSION) {
+            return;
+        }
+        long limitBytes = Math.max(MIN_WAL_BYTES, estimateBytes() / WAL_DIVISOR);
+        try (Session primary =
+                Session.remote(Upstream.of(environment, environment.set().primary()))) {
+            if (primary.holds(
+                    "pg_current_wal_lsn() - (pg_control_checkpoint()).redo_lsn > " + limitBytes)) {
+                // The role may not run CHECKPOINT.
+                var _ = primary.rowsWithin(REPLAY_LIMIT, "SELECT pg_backup_start('aplomb', true)");
+                primary.execute("SELECT pg_backup_stop(false)");
+            }
+        } catch (IOException failed) {
+            LOG.warn("no checkpoint of the primary before the backup: {}", failed.getMessage());
         }
     }
 

@@ -190,10 +190,7 @@ final class PostgresqlContents implements Contents {
         // The page after the end, which only a replica could have, needs no chunk of its own.
         next += next == end ? 1 : 0;
         return new Chunk(
-                table,
-                left.group(1) + "-" + next,
-                next < end ? next + "-" + end : "",
-                false);
+                table, left.group(1) + "-" + next, next < end ? next + "-" + end : "", false);
     }
 
     @Override

@@ -290,6 +290,27 @@ final class PostgresqlObstaclesTest {
     }
 
     @Test
+    void backupOfAReplica_beginsAtANewCheckpoint_onlyAfterMuchLog() throws Exception {
+        BackupEngine engine = PostgresqlBackups.open(replica.environment());
+        String redo = "SELECT redo_lsn FROM pg_control_checkpoint()";
+        String beat =
+                "UPDATE aplomb.heartbeat SET at_ms = extract(epoch FROM clock_timestamp()) * 1000";
+        Comparisons.duringWrites(
+                _ -> primary.query(beat),
+                () -> {
+                    primary.query("CHECKPOINT");
+                    String first = primary.query(redo);
+                    engine.awaitLog("");
+                    assertThat(replica.query(redo)).isEqualTo(first);
+
+                    writeSegments(6);
+                    Lsn end = Lsn.parse(primary.query("SELECT pg_current_wal_lsn()"));
+                    engine.awaitLog("");
+                    assertThat(Lsn.parse(replica.query(redo)).isAfter(end)).isTrue();
+                });
+    }
+
+    @Test
     void backupAndJoiningReplica_keepMoreLogThanTheLimit_butAnAbsentReplicaDoesNot()
             throws Exception {
         ReplicaSet original = set;
