@@ -22,8 +22,8 @@ LOAD = "/usr/bin/python3 load.py"
 MARIADB_SOCKET = "--socket=$(ss -xlH | grep -om1 '/[^ ]*\\(mysql\\|database\\)[^ ]*sock')"
 MARIADB_BACKUP = f"mariadb-backup --backup --user=mysql --datadir={DATA} {MARIADB_SOCKET}"
 MARIADB_PREPARE = "mariadb-backup --prepare --target-dir=data"
-PGBACKREST = ("PGBACKREST_REPO1_CIPHER_PASS=benchmark pgbackrest --no-config --stanza=benchmark --repo1-path=$PWD/repository"
-              " --repo1-cipher-type=aes-256-cbc --lock-path=$PWD --log-level-file=off")
+PGBACKREST_CIPHER = "PGBACKREST_REPO1_CIPHER_TYPE=aes-256-cbc PGBACKREST_REPO1_CIPHER_PASS=benchmark"
+PGBACKREST = f"{PGBACKREST_CIPHER} pgbackrest --no-config --stanza=benchmark --repo1-path=$PWD/repository --lock-path=$PWD --log-level-file=off"
 PG_SOCKET = f"--pg1-socket-path=$(sed -n 5p {DATA}/postmaster.pid)"
 TOOLS = {
     "postgresql": dict(
@@ -441,7 +441,7 @@ def compare_with_pgbackrest(stored_s, restored_s, level):
     full_s = pgbackrest_backup("full", level)
     compare(stored_s, f"pgBackRest's backup at level {level}", full_s)
     files_s = own_tool(f"{PGBACKREST} --pg1-path=$PWD/data --process-max=$(nproc) --target-timeline=current restore")
-    recovery_s = own_tool(f"{PGBACKREST.split()[0]} /usr/lib/postgresql/$(cat data/PG_VERSION)/bin/postgres --single -D $PWD/data postgres </dev/null")
+    recovery_s = own_tool(f"{PGBACKREST_CIPHER} /usr/lib/postgresql/$(cat data/PG_VERSION)/bin/postgres --single -D $PWD/data postgres </dev/null")
     compare(restored_s, f"pgBackRest's restore, of which {recovery_s:.1f} s are the recovery", files_s + recovery_s)
     own_tool("rm -r data")
     return full_s
