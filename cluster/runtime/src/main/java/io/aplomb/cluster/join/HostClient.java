@@ -182,7 +182,7 @@ public final class HostClient {
         try {
             SSLSocket socket =
                     (SSLSocket) HostTls.context(identity).getSocketFactory().createSocket();
-            socket.setSSLParameters(ClusterTls.parameters(socket.getSSLParameters()));
+            socket.setSSLParameters(ClusterTls.bulkParameters(socket.getSSLParameters()));
             socket.connect(at, CONNECT_MS);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);

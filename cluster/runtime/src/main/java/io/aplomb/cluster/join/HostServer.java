@@ -154,7 +154,7 @@ public final class HostServer implements Closeable {
                         () -> closeQuietly(socket), HANDSHAKE_TIMEOUT_S, TimeUnit.SECONDS);
         try (SSLSocket secured = (SSLSocket) tls.createSocket(socket, null, true)) {
             socket.setTcpNoDelay(true);
-            secured.setSSLParameters(ClusterTls.parameters(secured.getSSLParameters()));
+            secured.setSSLParameters(ClusterTls.bulkParameters(secured.getSSLParameters()));
             secured.startHandshake();
             HostChannel channel = new HostChannel(secured);
             HostHello hello = HostHello.decoded(channel.receive(HostChannel.PROOF_BYTES));

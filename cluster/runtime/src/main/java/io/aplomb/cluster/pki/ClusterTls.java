@@ -7,6 +7,7 @@ import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Predicate;
 import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManager;
@@ -77,6 +78,24 @@ public final class ClusterTls {
         of.setProtocols(PROTOCOLS);
         of.setCipherSuites(CIPHER_SUITES);
         of.setNeedClientAuth(true);
+        return of;
+    }
+
+    /**
+     * Like {@link #parameters}, for the connections that carry releases and clones. They use AES if
+     * both ends have the {@link NativeCipher}, which is many times as fast as the JDK's ChaCha20.
+     */
+    public static SSLParameters bulkParameters(SSLParameters of) {
+        return bulkParameters(of, NativeCipher.isInstalled());
+    }
+
+    static SSLParameters bulkParameters(SSLParameters of, boolean hasNativeCipher) {
+        parameters(of);
+        if (hasNativeCipher) {
+            of.setCipherSuites(List.of(CIPHER_SUITES).reversed().toArray(String[]::new));
+        }
+        // A server that is fast with AES lets the client choose.
+        of.setUseCipherSuitesOrder(!hasNativeCipher);
         return of;
     }
 

@@ -48,6 +48,10 @@ public final class NativeCipher extends CipherSpi {
         AesGcm.load().ifPresent(library -> Security.insertProviderAt(provider(library), 1));
     }
 
+    static boolean isInstalled() {
+        return Security.getProviders()[0] instanceof OpenSsl;
+    }
+
     static Provider provider(AesGcm library) {
         return new OpenSsl(library);
     }

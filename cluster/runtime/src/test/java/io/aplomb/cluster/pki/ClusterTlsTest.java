@@ -18,6 +18,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests over real sockets which peers are accepted. */
 class ClusterTlsTest {
@@ -38,6 +40,37 @@ class ClusterTlsTest {
                                         authority.identity(TWO, List.of(), NOW),
                                         Set.of(ONE)::contains)))
                 .isEqualTo(TWO);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, AES",
+        "true, false, CHACHA",
+        "false, true, CHACHA",
+        "false, false, CHACHA"
+    })
+    void bulkConnection_usesAes_onlyIfBothEndsHaveTheNativeCipher(
+            boolean onServer, boolean onClient, String cipher) throws Exception {
+        SSLContext context = context(authority.identity(ONE, List.of(), NOW), _ -> true);
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                SSLServerSocket listening =
+                        (SSLServerSocket)
+                                context.getServerSocketFactory()
+                                        .createServerSocket(0, 1, loopback);
+                SSLSocket client =
+                        (SSLSocket)
+                                context.getSocketFactory()
+                                        .createSocket(loopback, listening.getLocalPort());
+                SSLSocket server = (SSLSocket) listening.accept()) {
+            server.setSSLParameters(ClusterTls.bulkParameters(server.getSSLParameters(), onServer));
+            client.setSSLParameters(ClusterTls.bulkParameters(client.getSSLParameters(), onClient));
+            Future<String> chosen = threads.submit(() -> server.getSession().getCipherSuite());
+
+            client.startHandshake();
+
+            assertThat(chosen.get()).contains(cipher);
+        }
     }
 
     @Test
