@@ -73,6 +73,8 @@ launch() {
     *:proxy | *:cache) jvm_options="$jvm_options $proxy_collector" ;;
     *) jvm_options="$jvm_options $usual_collector" ;;
   esac
+  # The optimizing compiler would take more than half of the processor time of `apply`. Only macOS needs it, to hash without OpenSSL.
+  [ "${1:-}" != apply ] || [ -d /System/Library ] || jvm_options="$jvm_options -XX:TieredStopAtLevel=1"
   cache=$caches/proxy.aot # also suits the other commands, if they have no cache of their own
   case ${1:-} in
     proxy | cache) jvm_options="$jvm_options $proxy_options" ;;

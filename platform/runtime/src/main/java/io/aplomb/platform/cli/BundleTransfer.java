@@ -2,7 +2,6 @@ package io.aplomb.platform.cli;
 
 import io.aplomb.base.BundledText;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.hash.Digest;
 import io.aplomb.base.text.Amounts;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
@@ -10,6 +9,7 @@ import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.node.Extraction;
 import io.aplomb.platform.release.Archive;
 import io.aplomb.platform.release.Delta;
+import io.aplomb.platform.release.Hashes;
 import io.aplomb.platform.release.Manifest;
 import io.aplomb.platform.remote.Ssh;
 import java.io.ByteArrayOutputStream;
@@ -164,7 +164,7 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
             throws IOException, InterruptedException {
         Ssh.Input input =
                 out -> {
-                    MessageDigest digest = Digest.SHA_256.create();
+                    MessageDigest digest = Hashes.create(bundle.sizeBytes());
                     Instructions instructions = new Instructions(out);
                     new Delta(bases, instructions, bundle.sizeBytes(), progress)
                             .send(blocks ->

@@ -2,7 +2,6 @@ package io.aplomb.platform.node;
 
 import io.aplomb.base.BundledText;
 import io.aplomb.base.Bytes;
-import io.aplomb.base.hash.Digest;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.file.FileTrees;
@@ -14,6 +13,7 @@ import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.release.Archive;
 import io.aplomb.platform.release.FileList;
 import io.aplomb.platform.release.HashCache;
+import io.aplomb.platform.release.Hashes;
 import io.aplomb.platform.release.Manifest;
 import io.aplomb.platform.release.Sealing;
 import io.aplomb.platform.release.SharedDependencies;
@@ -256,7 +256,7 @@ public final class Releases {
     /** Reads what another machine's {@link #send} writes, verifies it, and unpacks it. */
     void receive(String digest, InputStream in) throws IOException, InterruptedException {
         // A release that version 1.0.0-rc2 has stored is named by the hash of its archive.
-        MessageDigest ofArchive = Digest.SHA_256.create();
+        MessageDigest ofArchive = Hashes.create(Long.MAX_VALUE);
         LocalSystem.createRootDirectory(root);
         if (!extract(
                 digest,

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 /** The SHA-256 hashes of a series of files. Not thread-safe. */
 public final class Hashes {
     /** The JDK hashes this much in the time that it takes to load OpenSSL. */
-    private static final long NATIVE_BYTES = 8 << 20;
+    private static final long NATIVE_BYTES = 2 << 20;
 
     private final byte[] buffer = new byte[Archive.BUFFER_BYTES];
     private MessageDigest hash = Digest.SHA_256.create();
@@ -37,12 +37,17 @@ public final class Hashes {
     }
 
     private MessageDigest next(long sizeBytes) {
-        if (totalBytes < NATIVE_BYTES
-                && sizeBytes >= NATIVE_BYTES - totalBytes
-                && ThisComputer.isLinux()) {
-            hash = Sha256.create().orElse(hash);
+        if (totalBytes < NATIVE_BYTES && sizeBytes >= NATIVE_BYTES - totalBytes) {
+            hash = create(NATIVE_BYTES);
         }
         totalBytes += sizeBytes;
         return hash;
+    }
+
+    /** Returns the implementation that is fastest for about so many bytes. */
+    public static MessageDigest create(long sizeBytes) {
+        return sizeBytes >= NATIVE_BYTES && ThisComputer.isLinux()
+                ? Sha256.create().orElseGet(Digest.SHA_256::create)
+                : Digest.SHA_256.create();
     }
 }

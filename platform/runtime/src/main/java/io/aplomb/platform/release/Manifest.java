@@ -1,6 +1,5 @@
 package io.aplomb.platform.release;
 
-import io.aplomb.base.hash.Digest;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public record Manifest(String reader, List<Entry> entries) {
     /** The digest names versions, and is no defense against an attacker: only root can upload. */
     private static final int DIGEST_BYTES = 8;
+
+    /** An entry has a hash of 64 digits, and a path. */
+    private static final long USUAL_ENTRY_BYTES = 120;
 
     /** Bounds the size of an {@link #index}. The files beyond are always sent. */
     public static final int MAX_INDEXED = 160_000;
@@ -155,7 +157,7 @@ public record Manifest(String reader, List<Entry> entries) {
 
     /** Returns the digest, in 16 hexadecimal digits. */
     public String digest() throws IOException {
-        MessageDigest hash = Digest.SHA_256.create();
+        MessageDigest hash = Hashes.create(entries.size() * USUAL_ENTRY_BYTES);
         try (DataOutputStream out =
                 new DataOutputStream(
                         new BufferedOutputStream(
