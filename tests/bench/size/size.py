@@ -282,7 +282,8 @@ fs.writeFileSync('node_modules/built', '')""")
         before = used()
         run = measure(name, "apply")
         counts = run.text.count("install the dependencies of shop"), run.text.count("build shop on")
-        building_s = phase_seconds(run, "build shop on") if counts[1] else 0
+        steps = [(at, line) for at, line in run.lines if re.match(r"\[\d+/\d+]", line)]
+        building_s = sum(end - at for (at, line), (end, _) in zip(steps, steps[1:]) if "build shop on" in line)
         print(f"  {counts[0]} runs of npm ci, and {counts[1]} builds in {building_s:.1f} s; node2 uses {used() - before:.0f} MB more")
         require(counts == (installs, builds), "another number was expected")
         require(Run("curl -fsS http://192.0.2.100/shop/", "client").text == f"{version}{word}+", "the release is not served")
