@@ -83,7 +83,7 @@ public final class ClusterTls {
 
     /**
      * Like {@link #parameters}, for the connections that carry releases and clones. They use AES if
-     * both ends have the {@link NativeCipher}, which is many times as fast as the JDK's ChaCha20.
+     * both ends have the {@link NativeCipher}, which halves the processor time of a stream.
      */
     public static SSLParameters bulkParameters(SSLParameters of) {
         return bulkParameters(of, NativeCipher.isInstalled());
