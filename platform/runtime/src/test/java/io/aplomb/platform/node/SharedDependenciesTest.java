@@ -81,10 +81,11 @@ class SharedDependenciesTest {
         Files.writeString(
                 Files.createDirectory(directory.resolve("web")).resolve("install"),
                 INSTALL.replace("CACHE", cache.toString()));
+        original = run(relocated(upload("").builds().getFirst()));
     }
 
-    /** Returns the build of a new version, once its files and its dependencies are there. */
-    private Build prepare(String script) throws Exception {
+    /** Stores and compiles a new version, which has a script as its build. */
+    private Desired upload(String script) throws Exception {
         Files.writeString(
                 directory.resolve("web/build"), "set -e # %d\n".formatted(++versions) + script);
         Source source = Source.read(directory.resolve("platform.yaml").toString());
@@ -94,10 +95,11 @@ class SharedDependenciesTest {
             source.archive(artifact).whole().writeTo(bytes);
             releases.receive(artifact.digest(), new ByteArrayInputStream(bytes.toByteArray()));
         }
-        if (versions == 1) {
-            original = run(relocated(desired.builds().getFirst()));
-        }
-        return relocated(desired.builds().getLast());
+        return desired;
+    }
+
+    private Build prepare(String script) throws Exception {
+        return relocated(upload(script).builds().getLast());
     }
 
     private Build relocated(Build build) {
