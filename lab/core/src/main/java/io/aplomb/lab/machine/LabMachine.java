@@ -97,9 +97,14 @@ public final class LabMachine {
         setVariable(JAVA_OPTIONS, javaOptions());
     }
 
-    /** Disables the C2 compiler, which would saturate the host when many JVMs start at once. */
+    /**
+     * Disables the C2 compiler, which would saturate the host when many JVMs start at once. A
+     * benchmark sets {@code APLOMB_LAB_JAVA_OPTS} to nothing, for the options of a real machine.
+     */
     private static String javaOptions() {
-        return "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault(JAVA_OPTIONS, "");
+        return System.getenv().getOrDefault("APLOMB_LAB_JAVA_OPTS", "-XX:TieredStopAtLevel=1")
+                + " "
+                + System.getenv().getOrDefault(JAVA_OPTIONS, "");
     }
 
     /**
