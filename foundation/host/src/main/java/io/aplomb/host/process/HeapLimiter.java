@@ -6,7 +6,9 @@ import io.aplomb.host.time.Loop;
  * The task that bounds the garbage in a heap of the serial collector. In JDK 25, that collector
  * enlarges its old generation rather than collect it, until the heap has its maximum size, which is
  * a quarter of the machine's memory. This task requests a full collection whenever the heap has
- * grown by a third since the last one. That pauses a daemon for about 0.1 s. Not thread-safe.
+ * grown by a third since the last one, and at growing intervals for as long as it is unusually
+ * large. Nothing else would shrink it after a long operation. A collection pauses a daemon for
+ * about 0.1 s. Not thread-safe.
  */
 public final class HeapLimiter {
     private static final long INTERVAL_MS = 1_000;
@@ -14,10 +16,17 @@ public final class HeapLimiter {
     /** A heap of this size is not worth a collection. */
     private static final long MIN_LIMIT_BYTES = 32 << 20;
 
+    /** An idle daemon of a platform stays below this size. */
+    private static final long USUAL_BYTES = 48 << 20;
+
     /** A collection in the middle of a large request is repeated after a minute. */
-    private static final int RECHECK_ROUNDS = 60;
+    private static final int FIRST_RECHECK_ROUNDS = 60;
+
+    /** A heap that stays large is collected this often, because its contents may become garbage. */
+    private static final int MAX_RECHECK_ROUNDS = 480;
 
     private long limitBytes = MIN_LIMIT_BYTES;
+    private int recheckRounds = FIRST_RECHECK_ROUNDS;
     private int roundsUntilRecheck;
 
     HeapLimiter() {}
@@ -51,7 +60,10 @@ public final class HeapLimiter {
 
     /** Takes the size of the heap after a collection. */
     void collected(long heapBytes) {
-        roundsUntilRecheck = heapBytes > limitBytes ? RECHECK_ROUNDS : 0;
+        boolean grown = heapBytes > limitBytes;
+        recheckRounds =
+                grown ? FIRST_RECHECK_ROUNDS : Math.min(2 * recheckRounds, MAX_RECHECK_ROUNDS);
+        roundsUntilRecheck = grown || heapBytes > USUAL_BYTES ? recheckRounds : 0;
         limitBytes = Math.max(MIN_LIMIT_BYTES, heapBytes + heapBytes / 3);
     }
 }

@@ -38,4 +38,16 @@ class HeapLimiterTest {
         assertThat(heapBytes).isEqualTo(30 * MB);
         assertThat(collections).isEqualTo(2);
     }
+
+    @Test
+    void heap_afterAnOperationOfAnHour_shrinksWithinEightMinutes() {
+        for (int i = 0; i < 3600; i++) {
+            round(200 * MB, 0);
+        }
+        assertThat(collections).isLessThan(12);
+        for (int i = 0; i < 480; i++) {
+            round(30 * MB, 0);
+        }
+        assertThat(heapBytes).isEqualTo(30 * MB);
+    }
 }
