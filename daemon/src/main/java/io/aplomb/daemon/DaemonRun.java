@@ -4,6 +4,7 @@ import io.aplomb.base.command.Arguments;
 import io.aplomb.cluster.pki.NativeCipher;
 import io.aplomb.daemon.machine.DaemonSettings;
 import io.aplomb.daemon.service.Components;
+import io.aplomb.databases.postgresql.SaltedPasswords;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
@@ -59,6 +60,7 @@ public final class DaemonRun {
         InternalErrors.recordUncaught();
         ProcessSignals requests = signals.get();
         NativeCipher.install();
+        SaltedPasswords.install();
         Path configuration =
                 Path.of(
                                 command.value(

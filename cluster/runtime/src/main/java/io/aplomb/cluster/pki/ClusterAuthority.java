@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The private certificate authority of one cluster. Every node that may admit others has its key.
@@ -44,6 +45,11 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
     static final Duration NODE_LIFE = Duration.ofDays(2 * 365);
 
     private static final String FILE = "pki/ca-key.pem";
+
+    /** Each use of a secret reads the CA, and the test of its key takes milliseconds. */
+    private static volatile @Nullable Tested lastRead;
+
+    private record Tested(String text, ClusterAuthority authority) {}
 
     /** Creates the CA of a new cluster. */
     public static ClusterAuthority create(String cluster, Instant now) throws CertificateException {
@@ -111,12 +117,17 @@ public record ClusterAuthority(X509Certificate certificate, PrivateKey key) {
         }
         try {
             String text = Files.readString(file, StandardCharsets.US_ASCII);
+            Tested known = lastRead;
+            if (known != null && known.text().equals(text)) {
+                return Optional.of(known.authority());
+            }
             ClusterAuthority found =
                     new ClusterAuthority(
                             Pem.certificate(text), Pem.privateKey(text, Keys.ALGORITHM));
             if (!Keys.arePair(found.key, found.certificate.getPublicKey())) {
                 throw new IOException(file + ": the key does not match the certificate");
             }
+            lastRead = new Tested(text, found);
             return Optional.of(found);
         } catch (GeneralSecurityException damaged) {
             throw new IOException(file + ": " + damaged.getMessage(), damaged);

@@ -41,6 +41,7 @@ final class ConfigurationFiles {
     private final Environment environment;
     private final Installation installation;
     private final Account account;
+    private final WatchedFiles watched;
     private final Path automatic;
     private @Nullable RuleFiles ruleFiles;
     private String localUsers = Session.MONITOR;
@@ -52,6 +53,7 @@ final class ConfigurationFiles {
         this.environment = environment;
         this.installation = installation;
         this.account = installation.account();
+        this.watched = new WatchedFiles(account);
         this.automatic = installation.data().resolve("postgresql.auto.conf");
     }
 
@@ -116,7 +118,7 @@ final class ConfigurationFiles {
     /** Returns whether a parameter that {@link #install} writes is missing in its file. */
     boolean lacksParameters() throws IOException, InterruptedException {
         Set<String> present =
-                account.read(automatic)
+                watched.read(automatic)
                         .lines()
                         .map(ConfigurationFiles::name)
                         .collect(Collectors.toSet());
@@ -205,7 +207,7 @@ final class ConfigurationFiles {
                                 "samerole +" + Roles.TEMPORARY_USERS));
         OwnedDatabase.of(environment.settings())
                 .ifPresent(each -> owners.add("\"%s\" \"%s\"".formatted(each.name(), each.user())));
-        String known = account.read(file);
+        String known = watched.read(file);
         String missing =
                 owners.stream()
                         .map("host %s all scram-sha-256 # added by Aplomb\n"::formatted)
@@ -224,7 +226,7 @@ final class ConfigurationFiles {
      * @return whether the file has changed
      */
     private boolean replaceBlock(Path file, String lines) throws IOException, InterruptedException {
-        String known = account.read(file);
+        String known = watched.read(file);
         String others =
                 known.replaceFirst("(?s)" + Pattern.quote(BEGIN) + ".*?" + Pattern.quote(END), "");
         String wanted = BEGIN + lines + END + others;
