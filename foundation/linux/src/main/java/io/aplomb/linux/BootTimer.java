@@ -5,7 +5,6 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.Closeable;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
@@ -26,7 +25,7 @@ public final class BootTimer implements Closeable {
     private static final int EXPIRATIONS_BYTES = 8;
 
     private static final MethodHandle CLOCK_GETTIME =
-            Libc.intFunction("clock_gettime", JAVA_INT, ADDRESS);
+            Libc.briefFunction("clock_gettime", JAVA_INT, ADDRESS);
     private static final MethodHandle TIMERFD_CREATE =
             Libc.intFunction("timerfd_create", JAVA_INT, JAVA_INT);
     private static final MethodHandle TIMERFD_SETTIME =
@@ -54,13 +53,17 @@ public final class BootTimer implements Closeable {
 
     /** Returns the nanoseconds since boot, including suspended time. Thread-safe. */
     public static long nowNs() throws SystemCallException {
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment time = arena.allocate(JAVA_LONG, 2);
-            Libc.call(
-                    "clock_gettime",
-                    (_, state) -> (int) CLOCK_GETTIME.invokeExact(state, CLOCK_BOOTTIME, time));
-            return time.getAtIndex(JAVA_LONG, 0) * NS_PER_S + time.getAtIndex(JAVA_LONG, 1);
+        long[] time = new long[2];
+        int result;
+        try {
+            result = (int) CLOCK_GETTIME.invokeExact(CLOCK_BOOTTIME, MemorySegment.ofArray(time));
+        } catch (Throwable thrown) {
+            throw Libc.impossible(thrown);
         }
+        if (result < 0) {
+            throw new SystemCallException("clock_gettime", SystemCallException.EINVAL);
+        }
+        return time[0] * NS_PER_S + time[1];
     }
 
     /** Returns the descriptor for {@link Poller}. It becomes readable when the timer expires. */

@@ -29,11 +29,22 @@ public final class FileNodes {
 
     private static final MethodHandle STATFS = intFunction("statfs", ADDRESS, ADDRESS);
 
-    /** The size of struct statfs on 64-bit systems, and the indexes of f_files and f_ffree. */
+    /** The size of struct statfs on 64-bit systems, and the indexes of its fields. */
     private static final int STATFS_LONGS = 15;
 
+    private static final int F_BLOCKS = 2;
+    private static final int F_BAVAIL = 4;
     private static final int F_FILES = 5;
     private static final int F_FFREE = 6;
+    private static final int F_FRSIZE = 9;
+
+    /**
+     * The size and the use of a file system.
+     *
+     * @param usableBytes the free space that does not need privileges
+     * @param usedInodesPercent 0 if the inodes have no limit
+     */
+    public record Usage(long totalBytes, long usableBytes, int usedInodesPercent) {}
 
     private FileNodes() {}
 
@@ -99,17 +110,22 @@ public final class FileNodes {
         }
     }
 
-    /** Returns the used inodes of a file system in whole percent; 0 without a limit (statfs(2)). */
-    public static int usedInodesPercent(byte[] path) throws SystemCallException {
+    /**
+     * Returns the usage of the file system that has a path (statfs(2)). The JDK's {@code FileStore}
+     * would first read the mount table.
+     */
+    public static Usage usage(byte[] path) throws SystemCallException {
         try (Arena buffers = Arena.ofConfined()) {
             MemorySegment result = buffers.allocate(JAVA_LONG, STATFS_LONGS);
             Libc.call(
                     "statfs",
                     (arena, state) -> (int) STATFS.invokeExact(state, text(arena, path), result));
-            long all = result.getAtIndex(JAVA_LONG, F_FILES);
-            return all <= 0
-                    ? 0
-                    : (int) (100.0 * (all - result.getAtIndex(JAVA_LONG, F_FFREE)) / all);
+            long[] fields = result.toArray(JAVA_LONG);
+            long inodes = fields[F_FILES];
+            return new Usage(
+                    fields[F_BLOCKS] * fields[F_FRSIZE],
+                    fields[F_BAVAIL] * fields[F_FRSIZE],
+                    inodes <= 0 ? 0 : (int) (100.0 * (inodes - fields[F_FFREE]) / inodes));
         }
     }
 

@@ -44,6 +44,17 @@ final class Libc {
         return SYMBOLS.find(name).map(_ -> intFunction(name, arguments));
     }
 
+    /**
+     * Links a function that returns an int at once. The handle accepts segments of the heap, and
+     * does not capture errno.
+     */
+    static MethodHandle briefFunction(String name, MemoryLayout... arguments) {
+        return LINKER.downcallHandle(
+                SYMBOLS.findOrThrow(name),
+                FunctionDescriptor.of(JAVA_INT, arguments),
+                Linker.Option.critical(true));
+    }
+
     /** Links a function that returns a long (ssize_t) and sets errno. */
     static MethodHandle longFunction(String name, MemoryLayout... arguments) {
         return function(name, FunctionDescriptor.of(JAVA_LONG, arguments));

@@ -36,6 +36,9 @@ public final class SystemCallException extends IOException {
     /** No such interface. */
     public static final int ENODEV = 19;
 
+    /** Invalid argument. */
+    public static final int EINVAL = 22;
+
     /** Address not available. */
     public static final int EADDRNOTAVAIL = 99;
 

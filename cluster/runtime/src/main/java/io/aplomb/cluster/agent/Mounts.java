@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Immutable snapshot of the mount table ({@code /proc/self/mountinfo}, proc(5)).
@@ -24,6 +25,11 @@ public record Mounts(List<Mount> all) {
     private static final int ID_FIELDS = 6;
     private static final int DIRECTORY_FIELD = 4;
     private static final int OPTIONS_FIELD = 5;
+
+    /** Several checks read the table every second, and it rarely changes. */
+    private static volatile @Nullable Parsed lastRead;
+
+    private record Parsed(String table, Mounts mounts) {}
 
     /** Copies the list. */
     public Mounts {
@@ -52,9 +58,20 @@ public record Mounts(List<Mount> all) {
 
     /** Reads the table of the process that has a directory in {@code /proc}. */
     public static Mounts read(Path process) throws IOException {
+        String table =
+                new String(
+                        Files.readAllBytes(process.resolve("mountinfo")), StandardCharsets.UTF_8);
+        Parsed known = lastRead;
+        if (known == null || !known.table().equals(table)) {
+            known = new Parsed(table, parseTable(table));
+            lastRead = known;
+        }
+        return known.mounts();
+    }
+
+    private static Mounts parseTable(String table) {
         List<Mount> mounts = new ArrayList<>();
-        byte[] table = Files.readAllBytes(process.resolve("mountinfo"));
-        for (String line : new String(table, StandardCharsets.UTF_8).split("\n", -1)) {
+        for (String line : table.split("\n", -1)) {
             try {
                 parse(line).ifPresent(mounts::add);
             } catch (InvalidPathException _) {

@@ -24,7 +24,6 @@ import java.io.UncheckedIOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -99,20 +98,23 @@ public record LocalBrick(String volume, Brick brick) {
                             Files.exists(root()) ? BrickState.EMPTY : BrickState.MISSING,
                             protections()));
         }
-        FileStore disk = Files.getFileStore(root());
+        FileNodes.Usage disk = FileNodes.usage(BrickFiles.bytes(root()));
         return unknown.with(
                 new Condition(
                         process().isPresent() ? BrickState.ONLINE : BrickState.STOPPED,
                         protections()),
                 Heals.of(pending()),
                 new Space(
-                        disk.getTotalSpace(),
-                        reserve().map(Reserve::roomBytes).orElse(disk.getUsableSpace()),
-                        FileNodes.usedInodesPercent(BrickFiles.bytes(root()))));
+                        disk.totalBytes(),
+                        reserve().map(Reserve::roomBytes).orElse(disk.usableBytes()),
+                        disk.usedInodesPercent()));
     }
 
     /** Returns the reserve, if the brick has contents and is not on a disk of its own. */
     private Optional<Reserve> reserve() throws IOException {
+        if (brick.arbiter()) {
+            return Optional.empty();
+        }
         Mounts mounts = Mounts.read();
         Mounts.Mount own = mounts.containing(root().toRealPath()).orElseThrow();
         // An overlay, as in a container or a lab, does not show its disk.
@@ -121,11 +123,11 @@ public record LocalBrick(String volume, Brick brick) {
                         || SYSTEM_DIRECTORIES.stream()
                                 .flatMap(each -> mounts.containing(each).stream())
                                 .anyMatch(each -> each.device().equals(own.device()));
-        if (brick.arbiter() || !shared) {
+        if (!shared) {
             return Optional.empty();
         }
-        FileStore disk = Files.getFileStore(root());
-        return Optional.of(new Reserve(disk.getTotalSpace(), disk.getUsableSpace()));
+        FileNodes.Usage disk = FileNodes.usage(BrickFiles.bytes(root()));
+        return Optional.of(new Reserve(disk.totalBytes(), disk.usableBytes()));
     }
 
     /**
@@ -304,7 +306,8 @@ public record LocalBrick(String volume, Brick brick) {
      */
     private static boolean hasConnection(Path table, String port) throws IOException {
         try (Stream<String> lines = Files.lines(table)) {
-            return lines.map(each -> each.strip().split(" +", -1))
+            return lines.filter(each -> each.contains(port))
+                    .map(each -> each.strip().split(" +", -1))
                     .anyMatch(fields ->
                             fields[LOCAL_ADDRESS_FIELD].endsWith(port)
                                     && fields[STATE_FIELD].equals(TCP_ESTABLISHED)

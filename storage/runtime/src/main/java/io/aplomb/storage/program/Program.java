@@ -2,6 +2,7 @@ package io.aplomb.storage.program;
 
 import io.aplomb.host.process.ProcessRunner;
 import io.aplomb.host.process.SystemPrograms;
+import io.aplomb.linux.ProcessStatus;
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.linux.Processes;
 import io.aplomb.linux.RunningProcess;
@@ -11,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -38,6 +41,11 @@ public enum Program {
 
     /** Below the 100 s for which a machine waits for another. */
     private static final long TIMEOUT_S = 90;
+
+    /** The process that was last found for each PID file. Its checks run several times a second. */
+    private static final Map<Path, Found> FOUND = new ConcurrentHashMap<>();
+
+    private record Found(ProcessStatus status, RunningProcess process) {}
 
     private final String file;
     private final String debianPackage;
@@ -102,8 +110,21 @@ public enum Program {
     /** Returns the process in a PID file, if it is alive, has that name and {@link #isOwn}. */
     public static Optional<RunningProcess> process(Path pidFile, String name) {
         try {
-            return process(Integer.parseInt(Files.readString(pidFile).strip()), name);
+            int pid = Integer.parseInt(Files.readString(pidFile).strip());
+            ProcessStatus status =
+                    ProcessTable.running(pid).filter(it -> it.name().equals(name)).orElse(null);
+            Found known = FOUND.get(pidFile);
+            if (status != null && known != null && known.status().isSame(status)) {
+                return Optional.of(known.process());
+            }
+            Optional<RunningProcess> process = process(pid, name);
+            // The command line is empty for a moment while a program is being executed.
+            if (status != null && process.filter(it -> !it.commandLine().isEmpty()).isPresent()) {
+                FOUND.put(pidFile, new Found(status, process.orElseThrow()));
+            }
+            return process;
         } catch (IOException | NumberFormatException _) {
+            FOUND.remove(pidFile);
             return Optional.empty();
         }
     }
