@@ -175,7 +175,7 @@ public final class Loop {
             long usualMs = stopped ? 0 : pauseMs.getAsLong();
             polling = usualMs != UNTIL_WOKEN;
             return problem.isEmpty()
-                    ? Pauses.alignedMs(usualMs, SystemClock.nowMs())
+                    ? Pauses.alignedMs(usualMs, SystemClock.INSTANCE.wallMs())
                     : Math.clamp(usualMs, minRetryMs, maxRetryMs);
         } catch (RuntimeException defect) {
             reportDefect(defect);

@@ -5,6 +5,9 @@ import java.time.Duration;
 /**
  * The pauses of periodic work, which are adjusted so that all such work of a process runs at the
  * same moments. In an idle process, waking up with cold caches costs far more than the work.
+ *
+ * <p>The moments are those of the wall clock, so the probes of several machines arrive together. A
+ * step of that clock only shortens a few pauses.
  */
 public final class Pauses {
     private static final long GRID_MS = 500;
@@ -16,7 +19,7 @@ public final class Pauses {
 
     /** Returns a pause that begins now, and is never longer than the given one. Thread-safe. */
     public static Duration aligned(Duration pause) {
-        return Duration.ofMillis(alignedMs(pause.toMillis(), SystemClock.nowMs()));
+        return Duration.ofMillis(alignedMs(pause.toMillis(), SystemClock.INSTANCE.wallMs()));
     }
 
     /**

@@ -15,6 +15,7 @@ import io.aplomb.daemon.capability.DaemonService;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.time.Loop;
+import io.aplomb.host.time.Pauses;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.linux.netlink.TcpSockets;
 import io.aplomb.platform.compile.BalancerFile;
@@ -229,6 +230,11 @@ public final class EntryService implements DaemonService {
                                     .getOrDefault(node.self(), Map.of()));
         }
         List<Attempt> attempts = results(targets.requests());
+        // Faults are timed by counting rounds, so only a round without any may be shortened.
+        if (attempts.stream().allMatch(each -> each.outcome() == EntryWatch.Outcome.SERVED)) {
+            Duration pause = Pauses.aligned(Duration.ofMillis(EntryWatch.ROUND_MS));
+            nextRoundMs = Math.min(nextRoundMs, SystemClock.nowMs() + pause.toMillis());
+        }
         boolean instanceServes = EntryWatch.balancersDisagree(attempts) && anyInstanceServes(node);
         Map<String, EntryState> report =
                 watch.update(attempts, instanceServes, targets.silenceMs());
