@@ -38,9 +38,10 @@ daemon_options='-XX:TieredStopAtLevel=1 -XX:TrimNativeHeapInterval=10000 -XX:Min
   -XX:-ShrinkHeapInSteps -XX:NewRatio=5 -XX:CompileThresholdScaling=0.5 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
   -Dorg.apache.ratis.thirdparty.io.netty.allocator.maxOrder=4 -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
 
-# `status` and `plan` end before the optimizing compiler pays off. `status` reads many kinds of records from JSON, each only a few times, and
-# reflection through method handles would generate about 100 classes for them.
-status_options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true'
+# The commands that only read end before the optimizing compiler pays off. They read many kinds of records from JSON, and make many kinds of
+# system calls, each only a few times. The JVM would generate hundreds of classes for those.
+reading_options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djdk.reflect.useNativeAccessorOnly=true
+  -Djdk.internal.foreign.DowncallLinker.USE_SPEC=false'
 
 # The commands that copy releases have several requests in progress. These must fit in a survivor space, or they become old
 # objects, and the heap grows with the size of the release.
@@ -83,12 +84,15 @@ launch() {
     *) [ ! -f "$caches/command.aot" ] || cache=$caches/command.aot ;;
   esac
   case ${1:-} in
-    status) jvm_options="$jvm_options $status_options" ;;
-    plan) jvm_options="$jvm_options $copying_options -XX:TieredStopAtLevel=1" ;;
-    apply | machine | rebuild) jvm_options="$jvm_options $copying_options" ;;
+    plan | apply | machine | rebuild) jvm_options="$jvm_options $copying_options" ;;
+  esac
+  case ${1:-}:${2:-} in
+    proxy:* | cache:* | daemon:* | vrrp:* | mon:*) ;;
+    status:* | plan:* | doctor:* | history:* | logs:* | availability:* | timeline:* | *:status | *:list | *:show | *:history | *:explain | \
+      app:releases | app:jobs | app:logs | db:top | config:diff | --version: | --help:* | help:*) jvm_options="$jvm_options $reading_options" ;;
   esac
   # These load three times as many classes. In the usual cache, those would delay every other command.
-  case ${1:-} in plan | apply | machine | rebuild) [ ! -f "$caches/plan.aot" ] || cache=$caches/plan.aot ;; esac
+  case ${1:-} in plan | apply | machine | rebuild | doctor) [ ! -f "$caches/plan.aot" ] || cache=$caches/plan.aot ;; esac
   # `proxy -m MEGABYTES`: JVM limits can only be set at start-up. Half goes to the heap, half to direct buffers.
   if [ "${1:-}" = proxy ]; then
     before=

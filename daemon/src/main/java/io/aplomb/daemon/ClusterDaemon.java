@@ -1,4 +1,5 @@
 package io.aplomb.daemon;
+import io.aplomb.daemon.status.StatusCommand;
 
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
@@ -115,6 +116,7 @@ final class ClusterDaemon implements AutoCloseable {
                         platform::snapshot,
                         caller -> toolCall(caller, List.of()));
         Operations admin = platform.adminOperations();
+        StatusCommand.addHandler(admin, context.snapshots());
         ClusterPrograms all = ClusterPrograms.of(machines, agents, clock);
         for (DaemonService each : capabilities) {
             each.addHandlers(services, context);

@@ -1,4 +1,8 @@
 package io.aplomb.daemon.status;
+import io.aplomb.host.rpc.AdminClient.NotListeningException;
+import io.aplomb.host.rpc.CallFailedException;
+import io.aplomb.host.rpc.RpcClient;
+import io.aplomb.host.rpc.Operations;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
@@ -37,6 +41,16 @@ public final class StatusCommand {
     /** A daemon that hangs must not make a monitor hang. */
     private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(15);
 
+    /** The daemon has loaded and compiled the checks, which takes a new process much longer. */
+    private static final Operation<Operation.Empty, Output> SUMMARY =
+            new Operation<>("status.summary", Operation.Empty.class, Output.class);
+
+    private record Output(String text, int exitCode) {
+        Output(String text, SystemStatus status) {
+            this(text, VerdictText.Level.of(status.verdict()).exitCode());
+        }
+    }
+
     private final Map<String, String> environment;
     private final ToIntFunction<List<String>> pcsStatus;
     private final PrintStream out;
@@ -70,18 +84,45 @@ public final class StatusCommand {
             return pcsStatus.applyAsInt(arguments);
         }
         try {
-            SystemStatus status = collectInTime(json || full);
-            if (status.isEmpty()) {
-                throw new IOException(
-                        "no daemon runs here\n  start it: systemctl start aplomb, or: aplomb daemon &");
-            }
-            out.print(json ? Json.write(status) + "\n" : text(status, full));
+            Output output = inTime(() -> output(json, full));
+            out.print(output.text());
             out.flush();
-            return VerdictText.Level.of(status.verdict()).exitCode();
+            return output.exitCode();
         } catch (IOException failed) {
             err.println("Error: " + failed.getMessage());
             return VerdictText.Level.UNKNOWN.exitCode();
         }
+    }
+
+    /** Lets a daemon's admin socket answer the command without options. */
+    public static void addHandler(Operations admin, DaemonContext.Snapshots snapshots) {
+        admin.on(
+                SUMMARY,
+                _ -> {
+                    PlatformSnapshot snapshot = snapshot(snapshots);
+                    if (snapshot.cluster() == null) {
+                        throw CallFailedException.unavailable("the cluster is not running");
+                    }
+                    SystemStatus status = new SystemStatus(snapshot, List.of());
+                    return new Output(text(status, false), status);
+                });
+    }
+
+    private Output output(boolean json, boolean full) throws IOException, InterruptedException {
+        if (!json && !full) {
+            try {
+                return RpcClient.of(StateDirectory.of(environment).socket())
+                        .call(SUMMARY, Operation.EMPTY);
+            } catch (NotListeningException | CallFailedException _) {
+                // There is no daemon or no cluster, or the daemon has an earlier version.
+            }
+        }
+        SystemStatus status = collect(new AplombPlatform(environment), json || full);
+        if (status.isEmpty()) {
+            throw new IOException(
+                    "no daemon runs here\n  start it: systemctl start aplomb, or: aplomb daemon &");
+        }
+        return new Output(json ? Json.write(status) + "\n" : text(status, full), status);
     }
 
     private static String text(SystemStatus status, boolean full) {
@@ -91,9 +132,8 @@ public final class StatusCommand {
                 : VerdictText.of(name, status.verdict());
     }
 
-    private SystemStatus collectInTime(boolean allDaemons) throws IOException {
-        FutureTask<SystemStatus> task =
-                new FutureTask<>(() -> collect(new AplombPlatform(environment), allDaemons));
+    private static Output inTime(Callable<Output> query) throws IOException {
+        FutureTask<Output> task = new FutureTask<>(query);
         Thread.ofPlatform().daemon().start(task);
         try {
             return task.get(TOTAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

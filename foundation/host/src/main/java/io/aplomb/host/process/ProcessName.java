@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProcessName {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProcessName.class);
 
     /** Names the whole process, whichever thread writes it (proc_pid_comm(5)). */
     private static final Path COMMAND = Path.of("/proc/self/comm");
@@ -43,7 +41,9 @@ public final class ProcessName {
             Files.writeString(COMMAND, name);
             overwriteFirstArgument(name.getBytes(StandardCharsets.UTF_8));
         } catch (IOException refused) {
-            LOG.debug("cannot set the process name: {}", refused.toString());
+            // Not in a field, because some short commands never start the logging.
+            LoggerFactory.getLogger(ProcessName.class)
+                    .debug("cannot set the process name: {}", refused.toString());
         }
     }
 

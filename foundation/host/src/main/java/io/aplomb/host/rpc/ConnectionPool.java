@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -22,8 +21,6 @@ public final class ConnectionPool<K, C extends Closeable> implements AutoCloseab
      * handler for it: the failure {@code UNSUPPORTED} shows that the server answers.
      */
     public static final Call TEST = new Call("test-connection", "{}");
-
-    private static final Logger LOG = LoggerFactory.getLogger("aplomb.admin");
 
     private final Function<K, C> factory;
     private final int maxIdle;
@@ -111,7 +108,8 @@ public final class ConnectionPool<K, C extends Closeable> implements AutoCloseab
         try {
             entry.connection.close();
         } catch (IOException gone) {
-            LOG.debug("a connection was already closed: {}", gone.getMessage());
+            // Not in a field, because some short commands never start the logging.
+            LoggerFactory.getLogger("aplomb.admin").debug("a connection was already closed: {}", gone.getMessage());
         }
     }
 

@@ -160,36 +160,43 @@ public record PlatformCommands(
     }
 
     private int plan(Arguments command) throws IOException, InterruptedException {
-        Source source = source(command);
-        warn(source, err);
-        if (!command.has(PlatformSpec.BUNDLE)) {
-            warnOfOmissions(source, err);
-        }
         if (command.has(PlatformSpec.OFFLINE)) {
-            return planOffline(source, command);
+            return planOffline(warned(command), command);
         }
+        DaemonCluster cluster = cluster();
+        UntestedSoftware untested = UntestedSoftware.ask(cluster);
+        Source source = warned(command);
         if (Files.exists(StateDirectory.of(environment).socket())) {
-            source = source.on(cluster(), requireOwnSite(source));
+            source = source.on(cluster, requireOwnSite(source));
         }
         Selection selection =
                 Selection.of(
-                        cluster(),
+                        cluster,
                         source,
                         compile(source, requireOwnSite(source)),
                         isInLab(),
                         PlatformSpec.choice(command));
         Desired desired = selection.desired();
-        Observed observed = new Observer(cluster()).observe(desired);
+        Observed observed = new Observer(cluster).observe(desired);
         for (String machine : new TreeSet<>(observed.machines().keySet())) {
             if (!Backlog.isOffline(observed.snapshot(), machine)) {
-                warnOfUntested(machine, cluster().machine(machine).untested(), err);
+                warnOfUntested(machine, untested.on(machine), err);
             }
         }
         Plan plan = selection.noted(Plan.of(desired, observed, isInLab()));
         if (observed.snapshot().cluster() != null) {
-            plan = cluster().local().read(RunValue.REVISIONS).guard(plan, selection.revision());
+            plan = cluster.local().read(RunValue.REVISIONS).guard(plan, selection.revision());
         }
         return print(plan, desired, requireOwnSite(source), command);
+    }
+
+    private Source warned(Arguments command) throws IOException, InterruptedException {
+        Source source = source(command);
+        warn(source, err);
+        if (!command.has(PlatformSpec.BUNDLE)) {
+            warnOfOmissions(source, err);
+        }
+        return source;
     }
 
     private int planOffline(Source source, Arguments command) throws IOException {
