@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Diagnoses machines. Each machine examines itself and returns a {@link Report} in the requested
@@ -122,11 +123,11 @@ public final class Doctor {
         return new Report(facts.card(), findings(facts.card().machine(), found));
     }
 
-    /** Returns the findings for this machine, followed by those for the others. */
-    List<Finding> platform(ClusterFacts data, List<MachineResponse> others) {
+    /** Returns the findings for this machine, followed by those for the others, which it awaits. */
+    List<Finding> platform(ClusterFacts data, CompletableFuture<List<MachineResponse>> others) {
         Report local = examine(data);
         List<Finding> all = new ArrayList<>(orHealthy(local.card().machine(), local.findings()));
-        for (MachineResponse response : others) {
+        for (MachineResponse response : others.join()) {
             all.addAll(findings(Optional.of(local.card()), response));
         }
         return all;

@@ -15,6 +15,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs the doctor on this machine for the console, other machines and the command line.
@@ -74,8 +75,9 @@ public final class LocalDiagnostics {
     }
 
     List<Finding> findings(RemoteMachines others, boolean french) {
-        return new Doctor(gatherer, french)
-                .platform(ClusterFacts.of(environment), RemoteDiagnostics.collect(others, french));
+        CompletableFuture<List<Doctor.MachineResponse>> responses =
+                CompletableFuture.supplyAsync(() -> RemoteDiagnostics.collect(others, french));
+        return new Doctor(gatherer, french).platform(ClusterFacts.of(environment), responses);
     }
 
     /** Checks configuration files alone, independently of the machine they are meant for. */
