@@ -1,5 +1,4 @@
 package io.aplomb.daemon;
-import io.aplomb.daemon.status.StatusCommand;
 
 import io.aplomb.cluster.cli.LiveCluster;
 import io.aplomb.cluster.cli.Tool;
@@ -29,6 +28,7 @@ import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.rpc.LocalNodeClient;
 import io.aplomb.daemon.rpc.NodeRpcRouter;
 import io.aplomb.daemon.rpc.PooledTransport;
+import io.aplomb.daemon.status.StatusCommand;
 import io.aplomb.host.process.StateDirectory;
 import io.aplomb.host.rpc.AdminServer;
 import io.aplomb.host.rpc.Caller;

@@ -1,8 +1,4 @@
 package io.aplomb.daemon.status;
-import io.aplomb.host.rpc.AdminClient.NotListeningException;
-import io.aplomb.host.rpc.CallFailedException;
-import io.aplomb.host.rpc.RpcClient;
-import io.aplomb.host.rpc.Operations;
 
 import io.aplomb.api.platform.MachineStatus;
 import io.aplomb.api.platform.PlatformSnapshot;
@@ -12,8 +8,12 @@ import io.aplomb.daemon.platform.AplombPlatform;
 import io.aplomb.daemon.service.DaemonStatus;
 import io.aplomb.host.control.ParallelCalls;
 import io.aplomb.host.process.StateDirectory;
+import io.aplomb.host.rpc.AdminClient.NotListeningException;
+import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operation;
+import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.rpc.RpcClient;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ProcessName {
 
-
     /** Names the whole process, whichever thread writes it (proc_pid_comm(5)). */
     private static final Path COMMAND = Path.of("/proc/self/comm");
 

@@ -109,7 +109,8 @@ public final class ConnectionPool<K, C extends Closeable> implements AutoCloseab
             entry.connection.close();
         } catch (IOException gone) {
             // Not in a field, because some short commands never start the logging.
-            LoggerFactory.getLogger("aplomb.admin").debug("a connection was already closed: {}", gone.getMessage());
+            LoggerFactory.getLogger("aplomb.admin")
+                    .debug("a connection was already closed: {}", gone.getMessage());
         }
     }
 
