@@ -8,7 +8,7 @@ from pathlib import Path
 from statistics import median
 
 TARGETS_S = {"status": 0.3, "plan": 0.8}
-COMMANDS = ["status", "plan", "status --full", "app releases web1", "app jobs", "app logs web1 --lines 100", "history", "config list",
+COMMANDS = ["status", "plan", "status --full", "app releases web1", "app jobs web1", "app logs web1 --lines 100", "history", "config list",
             "db status", "db top", "volume status", "backup status", "secret list", "pcs status", "availability", "timeline", "logs", "doctor"]
 DAEMON = int(subprocess.check_output(["pgrep", "-of", "aplomb.jar daemon"]))
 
