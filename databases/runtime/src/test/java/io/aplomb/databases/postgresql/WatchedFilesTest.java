@@ -20,9 +20,10 @@ class WatchedFilesTest {
         FileTime modified = Files.getLastModifiedTime(file);
         Polling.await(
                 "the text is kept",
-                () ->
-                        System.identityHashCode(files.read(file))
-                                == System.identityHashCode(files.read(file)),
+                () -> {
+                    String first = files.read(file);
+                    return files.read(file) == first;
+                },
                 () -> "it is read each time");
 
         Files.setLastModifiedTime(Files.writeString(file, "two"), modified);
