@@ -273,6 +273,9 @@ public record Requirement(
                 install(files.on(), "glusterfs-server", "glusterd");
                 install(platform.applicationMachines(), "glusterfs-client", "glusterfs");
             }
+            if (files.isVolume() && files.on().size() > 1) {
+                install(files.on(), "rsync", "rsync");
+            }
             if (files.on().size() == 2) {
                 install(platform.witness().stream().toList(), "glusterfs-server", "glusterd");
             }
@@ -288,7 +291,7 @@ public record Requirement(
             install(platform.nodes(), "restic", "restic");
             platform.database().ifPresent(each -> install(each.on(), "fuse3", "fusermount"));
             platform.database()
-                    .filter(each -> each.engine() == Engine.POSTGRESQL)
+                    .filter(each -> each.engine().protocol() == Engine.Protocol.POSTGRESQL)
                     .ifPresent(each -> install(each.on(), "zstd", "zstd"));
             platform.files()
                     .ifPresent(_ -> install(platform.applicationMachines(), "rsync", "rsync"));
