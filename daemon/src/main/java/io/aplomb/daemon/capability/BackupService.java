@@ -16,11 +16,13 @@ import io.aplomb.storage.backup.node.Backups;
 import io.aplomb.storage.backup.node.CatalogStore;
 import io.aplomb.storage.backup.node.NodeContext;
 import io.aplomb.storage.backup.node.RestoreAdminClient;
+import io.aplomb.storage.volume.node.ServerClient;
+import io.aplomb.storage.volume.node.Volumes;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The backups, and {@code aplomb backup}. */
-record BackupService(Backups backups, Databases databases, Path configuration)
+record BackupService(Backups backups, Databases databases, Volumes volumes, Path configuration)
         implements DaemonService {
     @Override
     public void addHandlers(Operations operations, DaemonContext daemon) {
@@ -59,7 +61,9 @@ record BackupService(Backups backups, Databases databases, Path configuration)
                         daemon.state(),
                         configuration,
                         databases.catalog(node),
-                        new BackupClient(daemon.transport())),
+                        new BackupClient(daemon.transport()),
+                        volumes.seedings(
+                                node, new ServerClient(daemon.transport()), daemon.streams())),
                 // Two sites that share the key share the repository, and only the active one writes
                 // to it.
                 destination ->

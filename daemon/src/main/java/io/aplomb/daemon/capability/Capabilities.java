@@ -34,16 +34,17 @@ public final class Capabilities {
                         .flatMap(service -> service.sitePlatform(sites).stream())
                         .findFirst()
                         .orElse(SitePlatform.NONE);
+        Volumes volumes = new Volumes(state);
         List<DaemonService> below =
                 List.of(
                         new FingerprintService(state, sites),
                         new AlertTestService(),
                         new AccessService(state),
                         new DatabaseService(databases, backups),
-                        new VolumeService(new Volumes(state), new DrbdVolumes()),
+                        new VolumeService(volumes, new DrbdVolumes()),
                         new MirrorService(new Mirrors(state), sites),
                         new SiteService(sites, databases, platform),
-                        new BackupService(backups, databases, configuration));
+                        new BackupService(backups, databases, volumes, configuration));
         return Stream.concat(below.stream(), above.stream()).toList();
     }
 

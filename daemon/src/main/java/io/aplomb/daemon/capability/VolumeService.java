@@ -8,6 +8,7 @@ import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.databases.admin.SwitchoverCheck;
 import io.aplomb.databases.node.MemberClient;
 import io.aplomb.host.command.AdminHandlers;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.storage.drbd.node.DrbdStore;
 import io.aplomb.storage.drbd.node.DrbdVolumes;
@@ -18,6 +19,7 @@ import io.aplomb.storage.volume.node.VolumeAdminClient;
 import io.aplomb.storage.volume.node.VolumeStore;
 import io.aplomb.storage.volume.node.Volumes;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The GlusterFS and DRBD volumes, and {@code aplomb volume}. */
@@ -72,7 +74,12 @@ record VolumeService(Volumes volumes, DrbdVolumes drbd) implements DaemonService
 
     @Override
     public void start(DaemonContext daemon) {
-        volumes.start(daemon.node(), new ServerClient(daemon.transport()));
+        volumes.start(daemon.node(), new ServerClient(daemon.transport()), daemon.streams());
+    }
+
+    @Override
+    public Map<String, MachineStreams.Service> streams() {
+        return volumes.streams();
     }
 
     @Override

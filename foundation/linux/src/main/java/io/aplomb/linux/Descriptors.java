@@ -190,6 +190,15 @@ public final class Descriptors {
         return open(path, O_PATH | AppendedFiles.O_NOFOLLOW);
     }
 
+    /** Like {@link #openPathNoFollow(String)}, for a path in any encoding, without a terminator. */
+    public static int openPathNoFollow(byte[] path) throws SystemCallException {
+        int flags = O_PATH | AppendedFiles.O_NOFOLLOW | O_CLOEXEC;
+        return Libc.call(
+                "open",
+                (arena, state) ->
+                        (int) OPEN.invokeExact(state, FileNodes.text(arena, path), flags, 0));
+    }
+
     static int open(String path, int direction) throws SystemCallException {
         return Libc.call(
                 "open " + path,

@@ -6,11 +6,13 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Operations on files that the JDK lacks, or offers only for names in the locale's encoding. Names
@@ -26,6 +28,15 @@ public final class FileNodes {
     private static final MethodHandle LREMOVEXATTR = intFunction("lremovexattr", ADDRESS, ADDRESS);
     private static final MethodHandle LGETXATTR =
             longFunction("lgetxattr", ADDRESS, ADDRESS, ADDRESS, JAVA_LONG);
+
+    private static final MethodHandle LSETXATTR =
+            intFunction("lsetxattr", ADDRESS, ADDRESS, ADDRESS, JAVA_LONG, JAVA_INT);
+
+    private static final MethodHandle LLISTXATTR =
+            longFunction("llistxattr", ADDRESS, ADDRESS, JAVA_LONG);
+
+    /** The limit of Linux for the list of a file's attributes, and for the value of one. */
+    public static final int MAX_ATTRIBUTE_BYTES = 64 << 10;
 
     private static final MethodHandle STATFS = intFunction("statfs", ADDRESS, ADDRESS);
 
@@ -111,6 +122,50 @@ public final class FileNodes {
     }
 
     /**
+     * Returns the names of the extended attributes of a file, or of a symbolic link itself
+     * (llistxattr(2)); none if it does not exist.
+     */
+    public static List<String> attributeNames(byte[] path) throws SystemCallException {
+        try (Arena buffers = Arena.ofConfined()) {
+            MemorySegment names = buffers.allocate(MAX_ATTRIBUTE_BYTES);
+            int length =
+                    Libc.call(
+                            "llistxattr",
+                            (arena, state) ->
+                                    (int)
+                                            (long)
+                                                    LLISTXATTR.invokeExact(
+                                                            state,
+                                                            text(arena, path),
+                                                            names,
+                                                            names.byteSize()));
+            String text = new String(names.asSlice(0, length).toArray(JAVA_BYTE), UTF_8);
+            return length == 0 ? List.of() : List.of(text.split("\0"));
+        } catch (SystemCallException failed) {
+            if (failed.errno() != SystemCallException.ENOENT) {
+                throw failed;
+            }
+            return List.of();
+        }
+    }
+
+    /** Sets an extended attribute of a file, or of a symbolic link itself (lsetxattr(2)). */
+    public static void setAttribute(byte[] path, String name, byte[] value)
+            throws SystemCallException {
+        Libc.call(
+                "lsetxattr",
+                (arena, state) ->
+                        (int)
+                                LSETXATTR.invokeExact(
+                                        state,
+                                        text(arena, path),
+                                        arena.allocateFrom(name),
+                                        arena.allocateFrom(JAVA_BYTE, value),
+                                        (long) value.length,
+                                        0));
+    }
+
+    /**
      * Returns the usage of the file system that has a path (statfs(2)). The JDK's {@code FileStore}
      * would first read the mount table.
      */
@@ -129,7 +184,7 @@ public final class FileNodes {
         }
     }
 
-    private static MemorySegment text(Arena arena, byte[] bytes) {
+    static MemorySegment text(Arena arena, byte[] bytes) {
         return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
     }
 }

@@ -4,6 +4,7 @@ import io.aplomb.linux.Descriptors;
 import io.aplomb.linux.SystemCallException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -74,6 +75,22 @@ public final class PinnedFile implements Closeable {
                             "cannot reach %s without following a link: %s"
                                     .formatted(file, refused.getMessage()),
                             refused);
+        }
+    }
+
+    /**
+     * Pins an entry of a pinned directory. If it is a symbolic link, the link is pinned.
+     *
+     * @param path the bytes of the directory's {@link #path}, a slash and the name
+     * @throws NoSuchFileException if it does not exist
+     */
+    public static PinnedFile entry(byte[] path) throws IOException {
+        try {
+            return new PinnedFile(Descriptors.openPathNoFollow(path));
+        } catch (SystemCallException refused) {
+            throw refused.errno() == SystemCallException.ENOENT
+                    ? new NoSuchFileException(new String(path, StandardCharsets.UTF_8))
+                    : refused;
         }
     }
 

@@ -39,7 +39,8 @@ public record BrickEvent(Kind kind, String node, String text) {
             BrickReport old = before.report(brick);
             BrickReport now = after.report(brick);
             String node = after.node(brick);
-            stateChange(old.state(), now.state())
+            stateChange(old.isFilling() ? BrickState.MISSING : old.state(), now.state())
+                    .filter(_ -> !now.isFilling())
                     .ifPresent(kind -> events.add(new BrickEvent(kind, node, brick.path())));
             // The copies fill together, so only the first and the last full brick are reported.
             if (old.isFull() != now.isFull()

@@ -16,10 +16,11 @@ public record BrickReport(
         Heals heals,
         Comparison comparison,
         DiskFault diskFault,
-        StaleCopies stale) {
+        StaleCopies stale,
+        Fill fill) {
     /** The result of one kind of examination. */
     public sealed interface Part
-            permits Condition, Space, Heals, Comparison, DiskFault, StaleCopies {}
+            permits Condition, Space, Heals, Comparison, DiskFault, StaleCopies, Fill {}
 
     /**
      * The brick's directory and process.
@@ -108,6 +109,11 @@ public record BrickReport(
         }
     }
 
+    /** The progress of the brick's {@link Filling}, during which it is stopped. */
+    public record Fill(boolean active, long receivedBytes) implements Part {
+        public static final Fill NONE = new Fill(false, 0);
+    }
+
     /** Returns the report of a brick of which only the state is known. */
     public static BrickReport of(Brick brick, BrickState state) {
         return new BrickReport(
@@ -117,7 +123,8 @@ public record BrickReport(
                 Heals.of(0),
                 Comparison.NOT_DUE,
                 DiskFault.UNKNOWN,
-                new StaleCopies(Set.of()));
+                new StaleCopies(Set.of()),
+                Fill.NONE);
     }
 
     /** Returns a copy in which some parts are replaced. */
@@ -132,7 +139,8 @@ public record BrickReport(
                             part instanceof Heals it ? it : result.heals,
                             part instanceof Comparison it ? it : result.comparison,
                             part instanceof DiskFault it ? it : result.diskFault,
-                            part instanceof StaleCopies it ? it : result.stale);
+                            part instanceof StaleCopies it ? it : result.stale,
+                            part instanceof Fill it ? it : result.fill);
         }
         return result;
     }
@@ -140,6 +148,11 @@ public record BrickReport(
     /** Returns the state of its directory and process. */
     public BrickState state() {
         return condition.state;
+    }
+
+    /** Returns whether the brick is stopped because it is being filled. */
+    public boolean isFilling() {
+        return fill.active && state() != BrickState.ONLINE;
     }
 
     /** Returns whether the brick serves. */
@@ -165,6 +178,7 @@ public record BrickReport(
     boolean hasSameCondition(BrickReport other) {
         return condition.equals(other.condition)
                 && comparison == other.comparison
+                && fill.active == other.fill.active
                 && (heals.pending > 0) == (other.heals.pending > 0)
                 && heals.splitFiles.equals(other.heals.splitFiles)
                 && heals.stalledFiles.equals(other.heals.stalledFiles);

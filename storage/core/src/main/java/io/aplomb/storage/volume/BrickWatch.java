@@ -206,6 +206,7 @@ public final class BrickWatch {
                                 > BrickReport.Space.FULL_PERCENT - FULL_MARGIN_PERCENT;
         boolean statistics =
                 committed.heals().pending() != fresh.heals().pending()
+                        || !committed.fill().equals(fresh.fill())
                         || committed.space().sizeBytes() != fresh.space().sizeBytes()
                         || (committed.space().usedPercent() != fresh.space().usedPercent()
                                 && !barelyBelowFull);

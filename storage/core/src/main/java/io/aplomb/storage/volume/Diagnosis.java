@@ -5,6 +5,7 @@ import io.aplomb.api.platform.VolumeProblem.Effect;
 import io.aplomb.api.platform.VolumeProblem.Kind;
 import io.aplomb.api.platform.VolumeStatus;
 import io.aplomb.api.platform.VolumeStatus.BrickStatus;
+import io.aplomb.api.platform.VolumeStatus.CopyState;
 import io.aplomb.api.platform.VolumeStatus.VolumeState;
 import io.aplomb.base.text.Translated;
 import io.aplomb.storage.volume.BrickReport.Heals;
@@ -140,7 +141,7 @@ public final class Diagnosis {
                 volume.node(brick),
                 brick.path(),
                 brick.arbiter(),
-                report.state().status(),
+                report.isFilling() ? CopyState.SYNCING : report.state().status(),
                 report.displayedHeals(),
                 report.space().sizeBytes(),
                 report.space().freeBytes());
@@ -205,6 +206,10 @@ public final class Diagnosis {
                                     : "disk-failed",
                             name),
                     text("disk-failed.advice", volume.node(brick)));
+            return;
+        }
+        if (report.isFilling()) {
+            add(Kind.BRICK_DOWN, "brick-filling", name, report.fill().receivedBytes() / 1_000_000);
             return;
         }
         switch (report.state()) {

@@ -2,6 +2,7 @@ package io.aplomb.storage.volume;
 
 import io.aplomb.storage.volume.BrickReport.Comparison;
 import io.aplomb.storage.volume.BrickReport.Condition;
+import io.aplomb.storage.volume.BrickReport.Fill;
 import io.aplomb.storage.volume.BrickReport.Heals;
 import io.aplomb.storage.volume.BrickReport.Space;
 import io.aplomb.storage.volume.BrickReport.StaleCopies;
@@ -28,7 +29,9 @@ public record FlatReport(
         long healSecondsLeft,
         int inodesPercent,
         Set<String> staleBricks,
-        boolean comparisonDue) {
+        boolean comparisonDue,
+        boolean filling,
+        long filledBytes) {
     /** Converts a report. */
     public static FlatReport of(BrickReport it) {
         boolean due = it.comparison() == Comparison.DUE;
@@ -45,7 +48,9 @@ public record FlatReport(
                 it.heals().secondsLeft(),
                 it.space().inodesPercent(),
                 it.stale().bricks(),
-                due);
+                due,
+                it.fill().active(),
+                it.fill().receivedBytes());
     }
 
     /** Returns the report. */
@@ -61,6 +66,7 @@ public record FlatReport(
                         healSecondsLeft),
                 comparisonDue ? Comparison.DUE : Comparison.NOT_DUE,
                 diskFault,
-                new StaleCopies(staleBricks));
+                new StaleCopies(staleBricks),
+                new Fill(filling, filledBytes));
     }
 }

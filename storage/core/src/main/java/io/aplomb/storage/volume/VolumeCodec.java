@@ -86,6 +86,8 @@ public final class VolumeCodec {
                 .setState(STATES.write(it.state()))
                 .setPending(it.pending())
                 .setComparisonDue(it.comparisonDue())
+                .setFilling(it.filling())
+                .setFilledBytes(it.filledBytes())
                 .setHealSecondsLeft(it.healSecondsLeft())
                 .setDiskFault(DISK_FAULTS.write(it.diskFault()))
                 .setSizeBytes(it.sizeBytes())
@@ -130,7 +132,9 @@ public final class VolumeCodec {
                         it.getHealSecondsLeft(),
                         it.getInodesPercent(),
                         Set.copyOf(it.getStaleBricksList()),
-                        it.getComparisonDue())
+                        it.getComparisonDue(),
+                        it.getFilling(),
+                        it.getFilledBytes())
                 .toReport();
     }
 }

@@ -98,6 +98,52 @@ class VolumeDecisionsTest {
     }
 
     @Test
+    void filling_needsRecordsOfNames_andOtherBricksThatServeAlone() {
+        Map<String, String> records = Map.of(Filling.NAME_RECORDS, "on");
+        Volume three = volume(records, A, B, ARBITER);
+        Volume two =
+                volume(Map.of(Filling.NAME_RECORDS, "on", "cluster.quorum-type", "auto"), A, B);
+
+        assertThat(Filling.objection(three, B)).isEmpty();
+        assertThat(Filling.objection(two, B)).isEmpty();
+        assertThat(Filling.objection(HEALTHY, B))
+                .contains("the option cluster.granular-entry-heal is off");
+        assertThat(Filling.objection(two, A))
+                .contains("the other bricks have no quorum of their own");
+        assertThat(Filling.objection(volume(records, A, B), B)).isPresent();
+        assertThat(Filling.objection(with(three, ARBITER, BrickState.UNKNOWN, 0), B))
+                .contains("the brick on w is not online");
+    }
+
+    @Test
+    void filling_isGivenUpOnlyIfTheBrickWouldLetClientsWork() {
+        Volume filling = with(HEALTHY, B, BrickState.MISSING, 0);
+
+        assertThat(Filling.isNeededForQuorum(filling, B)).isFalse();
+        assertThat(Filling.isNeededForQuorum(with(filling, ARBITER, BrickState.UNKNOWN, 0), B))
+                .isTrue();
+        assertThat(Filling.isNeededForQuorum(with(filling, A, BrickState.UNKNOWN, 0), B)).isFalse();
+    }
+
+    @Test
+    void brickThatIsBeingFilled_isNoCopy_andRaisesNoAlert() {
+        Volume filling =
+                with(HEALTHY, B, BrickState.MISSING, 0)
+                        .withReport(B, new BrickReport.Fill(true, 12_000_000));
+        VolumeStatus status =
+                Diagnosis.of(VolumeCodec.decode(VolumeCodec.encode(filling)), "", List.of());
+
+        assertThat(status.state()).isEqualTo(VolumeStatus.VolumeState.DEGRADED);
+        assertThat(status.bricks().get(1).state()).isEqualTo(VolumeStatus.CopyState.SYNCING);
+        assertThat(status.problems().getFirst().text())
+                .isEqualTo("brick b:/b is being filled from another copy (12 MB so far)");
+        assertThat(Safety.objectionsToStop(filling, Set.of("a"), Set.of())).isNotEmpty();
+        assertThat(BrickEvent.between(HEALTHY, filling)).isEmpty();
+        assertThat(BrickEvent.between(filling, HEALTHY))
+                .containsExactly(new BrickEvent(BrickEvent.Kind.BRICK_UP, "b", "/b"));
+    }
+
+    @Test
     void tuning_addsOnlyWhatTheAdministratorHasNotSet() {
         Volume own = volume(Map.of("cluster.shd-max-threads", "2"), A, B, ARBITER);
 

@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -40,6 +42,12 @@ public record BrickFiles(Path root) {
     /** Has a directory for each pending one, with the names that another brick has missed. */
     private static final String CHANGED_NAMES = ".glusterfs/indices/entry-changes";
 
+    /** The extended attribute with the GFID. */
+    private static final String GFID = "trusted.gfid";
+
+    /** The GFID of the top directory. */
+    static final UUID TOP_GFID = new UUID(0, 1);
+
     /** Work on one directory. */
     interface Visitor {
         /** Receives a path that leads to the directory even if a client renames it. */
@@ -50,6 +58,34 @@ public record BrickFiles(Path root) {
     interface EntryVisitor {
         /** Receives the entry, which a client may have removed. */
         void visit(Path entry) throws IOException;
+    }
+
+    /**
+     * Returns the first pending entries of this brick without asking Gluster. Only directories have
+     * their paths.
+     *
+     * @param brick the name of this brick
+     */
+    public List<HealEntry> pending(String brick) throws IOException {
+        List<HealEntry> found = new ArrayList<>();
+        Path top = root.toRealPath();
+        forEachEntry(
+                internal().resolve("indices/xattrop"),
+                record -> {
+                    String gfid = String.valueOf(record.getFileName());
+                    if (!gfid.startsWith("xattrop") && found.size() < MAX_ENTRIES) {
+                        Path handle = handle(UUID.fromString(gfid));
+                        // The handle of a client's own link is a second name of that link.
+                        boolean isDirectory =
+                                Files.isSymbolicLink(handle) && gfid(handle).isEmpty();
+                        String path =
+                                isDirectory
+                                        ? "/" + top.relativize(handle.toRealPath())
+                                        : "<gfid:%s>".formatted(gfid);
+                        found.add(new HealEntry(brick, path, gfid));
+                    }
+                });
+        return found;
     }
 
     /** Returns the first directories that are pending, or have a pending entry. */
@@ -135,17 +171,22 @@ public record BrickFiles(Path root) {
             inDirectory(
                     path,
                     directory -> {
-                        for (String name : changedNames(directory)) {
-                            Path file = directory.resolve(name);
-                            BrickRepair.Name changed = new BrickRepair.Name(path, name);
-                            if (deleted.size() + links.size() >= MAX_ENTRIES) {
-                                return;
-                            } else if (Files.notExists(file, NOFOLLOW_LINKS)) {
-                                deleted.add(changed);
-                            } else if (Files.isSymbolicLink(file)) {
-                                describeLink(changed, file).ifPresent(links::add);
+                        List<String> changed = changedNames(directory);
+                        for (String name : changed) {
+                            if (deleted.size() + links.size() < MAX_ENTRIES
+                                    && Files.notExists(directory.resolve(name), NOFOLLOW_LINKS)) {
+                                deleted.add(new BrickRepair.Name(path, name));
                             }
                         }
+                        Set<String> recorded = Set.copyOf(changed);
+                        forEachEntry(
+                                directory,
+                                file -> {
+                                    if (deleted.size() + links.size() < MAX_ENTRIES
+                                            && Files.isSymbolicLink(file)) {
+                                        missedLink(path, file, recorded).ifPresent(links::add);
+                                    }
+                                });
                     });
         }
         return new BrickRepair.Request(directories, deleted, links);
@@ -156,18 +197,26 @@ public record BrickFiles(Path root) {
         Optional<UUID> gfid = gfid(directory.resolve("."));
         if (gfid.isPresent()) {
             forEachEntry(
-                    root.resolve(CHANGED_NAMES).resolve(gfid.get().toString()),
+                    changedNamesOf(gfid.get()),
                     entry -> names.add(String.valueOf(entry.getFileName())));
         }
         names.removeIf(name -> !isDecoded(name));
         return names;
     }
 
-    private static Optional<BrickRepair.Link> describeLink(BrickRepair.Name name, Path file)
+    /** A link in a directory that another brick lacks as a whole has no record of its name. */
+    private Optional<BrickRepair.Link> missedLink(String directory, Path file, Set<String> recorded)
             throws IOException {
+        String text = String.valueOf(file.getFileName());
+        BrickRepair.Name name =
+                isDecoded(text)
+                        ? new BrickRepair.Name(directory, text)
+                        : BrickRepair.Name.ofBytes(directory, lastName(bytes(file)));
         String target = Files.readSymbolicLink(file).toString();
         Optional<UUID> gfid = gfid(file);
-        if (gfid.isEmpty() || !isDecoded(target)) {
+        if (gfid.isEmpty()
+                || !isDecoded(target)
+                || !(recorded.contains(text) || isPending(gfid.get()))) {
             return Optional.empty();
         }
         return Optional.of(
@@ -219,11 +268,16 @@ public record BrickFiles(Path root) {
 
     /** Returns the GFID of a file, or of a symbolic link itself; nothing if it has none. */
     static Optional<UUID> gfid(Path file) throws IOException {
-        ByteBuffer value =
-                ByteBuffer.wrap(FileNodes.attribute(bytes(file), "trusted.gfid", GFID_BYTES));
+        ByteBuffer value = ByteBuffer.wrap(FileNodes.attribute(bytes(file), GFID, GFID_BYTES));
         return value.remaining() == GFID_BYTES
                 ? Optional.of(new UUID(value.getLong(), value.getLong()))
                 : Optional.empty();
+    }
+
+    static void setGfid(Path file, UUID gfid) throws IOException {
+        ByteBuffer value = ByteBuffer.allocate(GFID_BYTES);
+        value.putLong(gfid.getMostSignificantBits()).putLong(gfid.getLeastSignificantBits());
+        FileNodes.setAttribute(bytes(file), GFID, value.array());
     }
 
     /** Returns the bytes of a path, without the final slash with which a link is followed. */
@@ -232,14 +286,65 @@ public record BrickFiles(Path root) {
         return bytes[bytes.length - 1] == '/' ? Arrays.copyOf(bytes, bytes.length - 1) : bytes;
     }
 
+    /** Returns Gluster's own directory. */
+    Path internal() {
+        return root.resolve(".glusterfs");
+    }
+
+    /**
+     * Returns whether an entry of the top directory belongs to one brick, and not to the volume.
+     */
+    static boolean isInternal(Path entry) {
+        String name = String.valueOf(entry.getFileName());
+        return name.equals(".glusterfs") || name.startsWith(".glusterfs-anonymous-inode-");
+    }
+
+    /** Returns the directory with the names in a directory that another brick has missed. */
+    Path changedNamesOf(UUID directory) {
+        return root.resolve(CHANGED_NAMES).resolve(directory.toString());
+    }
+
+    /** Returns whether a file is being changed, or has a change that another brick has missed. */
+    boolean isPending(UUID gfid) {
+        return Files.exists(internal().resolve("indices/dirty/" + gfid))
+                || Files.exists(internal().resolve("indices/xattrop/" + gfid));
+    }
+
     /** Returns the path of a handle. */
     Path handle(UUID gfid) {
-        return root.resolve(".glusterfs").resolve(handleName(gfid));
+        return internal().resolve(handleName(gfid));
+    }
+
+    /** Like {@link #handle}, and creates the directories above it. */
+    Path prepareHandle(UUID gfid) throws IOException {
+        Path handle = handle(gfid);
+        Path parent = Objects.requireNonNull(handle.getParent());
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(
+                    parent,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+        }
+        return handle;
+    }
+
+    /** Returns the bytes after the last slash of a path. */
+    static byte[] lastName(byte[] path) {
+        int start = path.length;
+        while (path[start - 1] != '/') {
+            start--;
+        }
+        return Arrays.copyOfRange(path, start, path.length);
+    }
+
+    /** Returns the target of the symbolic link that is the handle of a directory. */
+    static Path directoryHandleTarget(UUID parent, Path directory) {
+        return Path.of("../..", handleName(parent)).resolve(directory.getFileName());
     }
 
     /** Returns the path of a handle below {@code .glusterfs}. */
-    static String handleName(UUID gfid) {
+    private static String handleName(UUID gfid) {
         String text = gfid.toString();
-        return "%s/%s/%s".formatted(text.substring(0, 2), text.substring(2, 4), text);
+        return text.substring(0, 2) + '/' + text.substring(2, 4) + '/' + text;
     }
 }

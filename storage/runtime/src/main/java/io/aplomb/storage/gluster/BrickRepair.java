@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.aplomb.linux.FileNodes;
+import io.aplomb.storage.program.RawNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A file or directory has its GFID, but no {@linkplain BrickFiles handle}. It gets one.
  *   <li>An entry has no GFID, and a client has deleted it since. It is deleted if it is empty.
- *   <li>A symbolic link is absent after a heal has failed once. It is created.
+ *   <li>A symbolic link is absent after a heal has failed once. It is created. The same happens
+ *       without a full disk if its owner or time has changed while the brick lacked it.
  * </ul>
  *
  * <p>The repair neither writes nor deletes the contents of a file, and leaves Gluster's record of
@@ -42,8 +43,15 @@ public final class BrickRepair {
     private final BrickFiles files;
     private int repaired;
 
-    /** An entry of a directory, whose path is that in the volume. */
-    public record Name(String directory, String name) {}
+    /**
+     * An entry of a directory, whose path is that in the volume. A name that is not UTF-8 is a
+     * slash, followed by its bytes in hexadecimal.
+     */
+    public record Name(String directory, String name) {
+        static Name ofBytes(String directory, byte[] name) {
+            return new Name(directory, "/" + HexFormat.of().formatHex(name));
+        }
+    }
 
     /** A symbolic link, with its owner. */
     public record Link(Name name, String gfid, String target, int uid, int gid) {}
@@ -91,19 +99,26 @@ public final class BrickRepair {
                         });
             }
         }
-        for (Link each : request.links()) {
-            files.inDirectory(
-                    each.name().directory(),
-                    directory -> repair.create(entry(directory, each.name()), each));
+        synchronized (LINKING) {
+            for (Link each : request.links()) {
+                files.inDirectory(
+                        each.name().directory(),
+                        directory -> repair.create(entry(directory, each.name()), each));
+            }
         }
         return repair.repaired;
     }
 
     private static Path entry(Path directory, Name name) throws IOException {
-        if (name.name().contains("/") || Set.of("", ".", "..").contains(name.name())) {
-            throw new IOException("'%s' is not the name of a file".formatted(name.name()));
+        byte[] bytes =
+                name.name().matches("/(\\p{XDigit}{2})+")
+                        ? HexFormat.of().parseHex(name.name().substring(1))
+                        : name.name().getBytes(UTF_8);
+        String text = new String(bytes, UTF_8);
+        if (text.contains("/") || Set.of("", ".", "..").contains(text)) {
+            throw new IOException("'%s' is not the name of a file".formatted(text));
         }
-        return directory.resolve(name.name());
+        return RawNames.resolve(directory, bytes);
     }
 
     private void delete(Path entry) throws IOException {
@@ -158,20 +173,14 @@ public final class BrickRepair {
     }
 
     private void link(Path directory, Path entry, UUID gfid) throws IOException {
-        Path handle = files.handle(gfid);
-        Files.createDirectories(
-                Objects.requireNonNull(handle.getParent()),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Path handle = files.prepareHandle(gfid);
         BasicFileAttributes found = attributes(entry);
         if (found.isDirectory()) {
             Optional<UUID> parent = BrickFiles.gfid(directory.resolve("."));
             if (parent.isEmpty()) {
                 return;
             }
-            Files.createSymbolicLink(
-                    handle,
-                    Path.of("../..", BrickFiles.handleName(parent.get()))
-                            .resolve(entry.getFileName()));
+            Files.createSymbolicLink(handle, BrickFiles.directoryHandleTarget(parent.get(), entry));
         } else if (Files.notExists(handle, NOFOLLOW_LINKS)) {
             Files.createLink(handle, entry);
         } else if (found.isRegularFile()
@@ -189,13 +198,16 @@ public final class BrickRepair {
         repaired++;
     }
 
-    /** Creates a symbolic link. The next heal gives it its GFID and its handle. */
+    /** Creates a symbolic link with its handle, to which a heal can link its other names. */
     private void create(Path entry, Link link) throws IOException {
+        UUID gfid = UUID.fromString(link.gfid());
         if (Files.notExists(entry, NOFOLLOW_LINKS)
-                && Files.notExists(files.handle(UUID.fromString(link.gfid())), NOFOLLOW_LINKS)) {
+                && Files.notExists(files.handle(gfid), NOFOLLOW_LINKS)) {
             FileNodes.makeLink(BrickFiles.bytes(entry), link.target().getBytes(UTF_8));
             Files.setAttribute(entry, "unix:uid", link.uid(), NOFOLLOW_LINKS);
             Files.setAttribute(entry, "unix:gid", link.gid(), NOFOLLOW_LINKS);
+            BrickFiles.setGfid(entry, gfid);
+            Files.createLink(files.prepareHandle(gfid), entry);
             repaired++;
         }
     }

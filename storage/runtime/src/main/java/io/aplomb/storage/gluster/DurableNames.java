@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -49,9 +50,7 @@ public final class DurableNames {
      * @throws IOException also if the file system has no such attribute
      */
     public static void ensure(Path brick) throws IOException, InterruptedException {
-        // A copy of the brick lacks the attributes, and has another inode.
-        Path done =
-                brick.resolve(".glusterfs/aplomb-dirsync-" + Files.getAttribute(brick, "unix:ino"));
+        Path done = mark(brick);
         if (Files.exists(done) || Files.getFileStore(brick).type().equals("xfs")) {
             return;
         }
@@ -81,5 +80,33 @@ public final class DurableNames {
                 ";",
                 ")");
         Files.createFile(done);
+    }
+
+    /** A copy of the brick lacks the attributes, and has another inode. */
+    private static Path mark(Path brick) throws IOException {
+        return brick.resolve(".glusterfs/aplomb-dirsync-" + Files.getAttribute(brick, "unix:ino"));
+    }
+
+    /**
+     * Like {@link #ensure}, but faster, for a future brick or a future part of one, which only root
+     * can reach. A file system without the attribute is no error, as for a brick in use.
+     */
+    public static void prepare(Path tree) throws IOException, InterruptedException {
+        Path internal = new BrickFiles(tree).internal();
+        if (Program.CHATTR.attempt(List.of("+D", tree.toString())).status() != 0) {
+            return;
+        }
+        boolean isBrick = Files.exists(internal);
+        List<String> arguments = new ArrayList<>(List.of(tree.toString(), "-type", "d"));
+        if (isBrick) {
+            arguments.addAll(
+                    List.of("-samefile", internal.toString(), "-prune", "-o", "-type", "d"));
+        }
+        String chattr = Program.CHATTR.path().orElseThrow().toString();
+        arguments.addAll(List.of("-exec", chattr, "+D", "{}", "+"));
+        Program.FIND.run(WALK_LIMIT, arguments.toArray(String[]::new));
+        if (isBrick) {
+            Files.createFile(mark(tree));
+        }
     }
 }

@@ -87,6 +87,13 @@ public record Gluster(Shell shell) {
         expect("has been successful", List.of("volume", "heal", volume));
     }
 
+    /** Has the bricks record each name that another has missed, and not only its directory. */
+    public void recordNames(String volume) throws IOException, InterruptedException {
+        expect(
+                "has been successful",
+                List.of("volume", "heal", volume, "granular-entry-heal", "enable"));
+    }
+
     /** Has a self-heal daemon examine every file, and not only those with a pending heal. */
     public void startFullHeal(String volume) throws IOException, InterruptedException {
         expect("has been successful", List.of("volume", "heal", volume, "full"));

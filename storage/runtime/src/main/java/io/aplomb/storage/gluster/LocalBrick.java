@@ -112,11 +112,20 @@ public record LocalBrick(String volume, Brick brick) {
 
     /** Returns the reserve, if the brick has contents and is not on a disk of its own. */
     private Optional<Reserve> reserve() throws IOException {
+        return reserve(root());
+    }
+
+    /** Returns whether the brick's files may take more space in a directory on their disk. */
+    public boolean hasRoomIn(Path directory) throws IOException {
+        return reserve(directory).map(each -> each.roomBytes() > 0).orElse(true);
+    }
+
+    private Optional<Reserve> reserve(Path directory) throws IOException {
         if (brick.arbiter()) {
             return Optional.empty();
         }
         Mounts mounts = Mounts.read();
-        Mounts.Mount own = mounts.containing(root().toRealPath()).orElseThrow();
+        Mounts.Mount own = mounts.containing(directory.toRealPath()).orElseThrow();
         // An overlay, as in a container or a lab, does not show its disk.
         boolean shared =
                 own.type().equals("overlay")
@@ -126,7 +135,7 @@ public record LocalBrick(String volume, Brick brick) {
         if (!shared) {
             return Optional.empty();
         }
-        FileNodes.Usage disk = FileNodes.usage(BrickFiles.bytes(root()));
+        FileNodes.Usage disk = FileNodes.usage(BrickFiles.bytes(directory));
         return Optional.of(new Reserve(disk.totalBytes(), disk.usableBytes()));
     }
 
@@ -253,7 +262,7 @@ public record LocalBrick(String volume, Brick brick) {
      * Gluster's manual, "Troubleshooting Self-heal".
      */
     public long countChangesFor(Brick other) throws IOException, InterruptedException {
-        String attribute = "trusted.afr." + Glusterd.brickId(volume, other);
+        String attribute = countersOf(volume, other);
         try (Stream<Path> index = Files.list(root().resolve(INDEX))) {
             Iterator<List<String>> batches =
                     index.map(each -> String.valueOf(each.getFileName()))
@@ -276,6 +285,11 @@ public record LocalBrick(String volume, Brick brick) {
         } catch (NoSuchFileException _) {
             return 0;
         }
+    }
+
+    /** Returns the attribute in which the bricks count the changes that one has missed. */
+    public static String countersOf(String volume, Brick brick) throws IOException {
+        return "trusted.afr." + Glusterd.brickId(volume, brick);
     }
 
     /** Returns the identifiers of the files that are deleted, but still open. */

@@ -32,6 +32,7 @@ public enum Program {
     FIND("find", "findutils"),
     FINDMNT("findmnt", "util-linux"),
     STAT("stat", "coreutils"),
+    SYNC("sync", "coreutils"),
     SH("sh", "dash"),
     UMOUNT("umount", "mount"),
     SYSTEMCTL("systemctl", "systemd");

@@ -47,6 +47,15 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
         void writeTo(Path directory, Path path) throws IOException, InterruptedException;
     }
 
+    /** A way to write files that only some targets have. */
+    public interface Stager {
+        /**
+         * Copies the entries of a private directory to {@code .aplomb-restore/new} in the target,
+         * and returns whether it has done so.
+         */
+        boolean stage(Path directory) throws IOException, InterruptedException;
+    }
+
     /** Prepares a restore that replaces the files of its target. */
     public FileRestore(Supplement supplement, Path work) {
         this(supplement, work, false);
@@ -184,7 +193,11 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
                 };
         String _ =
                 new FileRestore(supplement.withoutTop(), work)
-                        .place(target, entries, List.of("--delete", "--checksum", "--force"));
+                        .place(
+                                target,
+                                entries,
+                                _ -> false,
+                                List.of("--delete", "--checksum", "--force"));
     }
 
     /**
@@ -193,10 +206,17 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
      */
     public String merge(GuardedDirectory target, Producer producer)
             throws IOException, InterruptedException {
-        return place(target, producer, keepsNewer ? List.of("--update") : List.of());
+        return merge(target, producer, _ -> false);
     }
 
-    private String place(GuardedDirectory target, Producer producer, List<String> options)
+    /** Like {@link #merge(GuardedDirectory, Producer)}, with a faster way to write the files. */
+    public String merge(GuardedDirectory target, Producer producer, Stager stager)
+            throws IOException, InterruptedException {
+        return place(target, producer, stager, keepsNewer ? List.of("--update") : List.of());
+    }
+
+    private String place(
+            GuardedDirectory target, Producer producer, Stager stager, List<String> options)
             throws IOException, InterruptedException {
         String rsync = SystemPrograms.find("rsync", "rsync").toString();
         Path copy = Files.createDirectory(work.resolve("data"));
@@ -217,6 +237,9 @@ public record FileRestore(Supplement supplement, Path work, boolean keepsNewer) 
                                 copy.toString(),
                                 live.toString(),
                                 rsync));
+        if (stager.stage(copy)) {
+            command.add("--staged");
+        }
         command.addAll(options);
         if (supplement.holesBytes() > 0) {
             command.add("--sparse");

@@ -59,19 +59,22 @@ public final class RsyncClient {
     private static final List<String> OPTIONS =
             List.of(
                     "--archive",
-                    "--hard-links",
                     "--acls",
                     "--xattrs",
                     "--sparse",
                     "--numeric-ids",
-                    "--compress",
                     "--blocking-io",
                     "--modify-window=-1",
                     "--no-human-readable",
                     "--stats",
                     "--out-format=%i",
                     "--outbuf=line",
-                    "--timeout=" + RsyncServer.TIMEOUT_S,
+                    "--timeout=" + RsyncServer.TIMEOUT_S);
+
+    private static final List<String> MIRROR_OPTIONS =
+            List.of(
+                    "--hard-links",
+                    "--compress",
                     "--exclude=/" + METADATA,
                     "--exclude=/lost+found");
 
@@ -144,6 +147,32 @@ public final class RsyncClient {
         throw new IOException(String.join("; ", problems));
     }
 
+    /**
+     * Copies a tree that is in use from an open stream to an {@link RsyncServer}. Single files may
+     * fail, so the caller must compare the result.
+     *
+     * @return the first error of such a file, or an empty text
+     */
+    public String copyChanging(String sender, Socket socket, List<String> options, Path destination)
+            throws IOException, InterruptedException {
+        try (Tunnel tunnel = new Tunnel(socket, command(options, destination), paths)) {
+            RsyncReport report = new RsyncReport();
+            transfer = new Transfer(sender, tunnel, report, System.nanoTime());
+            int status = tunnel.await(report::add);
+            if (status != 0 && status != FILES_VANISHED && status != PARTIAL_TRANSFER) {
+                throw new IOException(problem(status, report.firstError()));
+            }
+            return report.firstError();
+        } finally {
+            transfer = null;
+        }
+    }
+
+    /** Returns the bytes that the running rsync has received, or 0. */
+    public long receivedBytes() {
+        return Optional.ofNullable(transfer).map(each -> each.tunnel().receivedBytes()).orElse(0L);
+    }
+
     private static List<String> selection(Optional<List<String>> changed, Optional<Since> since)
             throws IOException {
         if (changed.isEmpty()) {
@@ -155,13 +184,19 @@ public final class RsyncClient {
 
     private List<String> command(MirrorSettings settings, List<String> options, Path destination)
             throws IOException {
+        List<String> all = new ArrayList<>(MIRROR_OPTIONS);
+        settings.excluded().forEach(pattern -> all.add("--filter=exclude " + pattern));
+        if (settings.number(MirrorOption.BANDWIDTH) != Long.MAX_VALUE) {
+            all.add("--bwlimit=" + settings.number(MirrorOption.BANDWIDTH));
+        }
+        all.addAll(options);
+        return command(all, destination);
+    }
+
+    private List<String> command(List<String> options, Path destination) throws IOException {
         List<String> command = new ArrayList<>(WRAPPER);
         command.addAll(List.of(program(paths), "--rsh=" + REMOTE_SHELL));
         command.addAll(OPTIONS);
-        settings.excluded().forEach(pattern -> command.add("--filter=exclude " + pattern));
-        if (settings.number(MirrorOption.BANDWIDTH) != Long.MAX_VALUE) {
-            command.add("--bwlimit=" + settings.number(MirrorOption.BANDWIDTH));
-        }
         command.addAll(options);
         command.addAll(List.of("source::" + RsyncServer.MODULE + "/", destination + "/"));
         return command;

@@ -57,7 +57,7 @@ public final class RsyncServer {
             new DataOutputStream(socket.getOutputStream()).writeUTF(Json.write(this));
         }
 
-        static Greeting receive(Socket socket) throws IOException {
+        public static Greeting receive(Socket socket) throws IOException {
             return Json.read(
                     new DataInputStream(socket.getInputStream()).readUTF(), Greeting.class);
         }

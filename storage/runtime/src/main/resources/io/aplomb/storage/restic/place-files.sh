@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Copies the entries of a private directory over those of a live one: place-files.sh SOURCE TARGET RSYNC [--delete] [OPTION...]
-# With --delete, it first removes the entries that SOURCE lacks. The options are those of rsync.
+# Copies the entries of a private directory over those of a live one: place-files.sh SOURCE TARGET RSYNC [--delete|--staged] [OPTION...]
+# With --delete, it first removes the entries that SOURCE lacks. With --staged, the private directory below has all entries already.
+# The options are those of rsync.
 #
 # Each operation on a shared volume waits for several servers, and a rename costs as much as a creation. The files that the
 # target lacks are therefore written in parallel into a private directory on its file system, from which whole directories are
@@ -15,8 +16,14 @@ temporary=$2/.aplomb-restore rsync=$3
 exec 5<"$2/."
 shift 3
 
-rm -rf --one-file-system -- "$temporary"
-mkdir -m 700 -- "$temporary"
+if [ "${1:-}" = --staged ]; then
+  shift
+  staged=true
+else
+  staged=false
+  rm -rf --one-file-system -- "$temporary"
+  mkdir -m 700 -- "$temporary"
+fi
 exec 6<"$temporary/."
 trap 'rm -rf --one-file-system -- "$temporary"' EXIT
 case $(stat -L -c %u:%a $private) in
@@ -76,10 +83,10 @@ find . -mindepth 1 -maxdepth 1 -print0 >"$source.top"
 find . -type f -links 1 -print0 | sorted | comm -z -23 - "$source.present" >"$source.missing"
 
 : >"$source.placed"
-if [ -s "$source.missing" ] && stage 2>/dev/null; then
+if [ -s "$source.missing" ] && { $staged || stage 2>/dev/null; }; then
   cd $private/new
   # rsync replaces a symbolic link that has the name of a directory.
-  find . -mindepth 1 -type f -print0 -o -exec test -L "$live/{}" \; -prune \
+  find . -mindepth 1 ! -type d -print0 -o -exec test -L "$live/{}" \; -prune \
     -o ! -exec test -e "$live/{}" \; -exec mv -T {} "$live/{}" \; -prune >"$source.remaining" 2>/dev/null
   in_parallel move <"$source.remaining"
   find . -type f -print0 | sorted | comm -z -23 "$source.missing" - >"$source.placed"

@@ -124,6 +124,26 @@ class BrickRepairTest {
     }
 
     @Test
+    void pendingLink_withoutARecordOrAUtf8Name_isCreatedOnce() throws Exception {
+        sh(
+                """
+                cd source; odd=d/$(printf 'caf\\351'); ln -s x $odd; gfid 11 $odd; ln $odd ${odd}2
+                ln -s y d/untouched; gfid 22 d/untouched
+                mkdir -p .glusterfs/indices/xattrop .glusterfs/dd/00 .glusterfs/11/00
+                ln -s ../../../d .glusterfs/dd/00/$(uuid dd); ln $odd .glusterfs/11/00/$(uuid 11)
+                cd .glusterfs/indices/xattrop; touch xattrop-$(uuid 99) $(uuid dd) $(uuid 11)
+                """);
+        List<HealEntry> pending = brick("source").pending("source");
+
+        assertThat(pending)
+                .extracting(HealEntry::path)
+                .containsExactlyInAnyOrder("/d", "<gfid:11000000-0000-0000-0000-000000000000>");
+        assertThat(repair("/d")).isOne();
+        assertThat(sh("readlink sink/d/caf* $(handle 11); ls sink/d | wc -l").lines())
+                .containsExactly("x", "x", "1");
+    }
+
+    @Test
     void directoryThatIsALinkOnOneBrick_isNotFollowed() throws Exception {
         sh("missed file; mv sink/d outside; touch outside/file; ln -s ../outside sink/d");
 

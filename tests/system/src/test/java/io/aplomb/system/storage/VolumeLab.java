@@ -124,6 +124,14 @@ public final class VolumeLab implements AutoCloseable {
         assertThat(volume(advice.group(1))).doesNotContain("no-disk", "local users can enter");
     }
 
+    /** Returns all that the daemons of the two servers have logged. */
+    public String daemonLogs() throws IOException {
+        return sh(
+                "fs1",
+                "cat %s/*.log %s/*.log"
+                        .formatted(lab.machine("fs1").directory(), lab.machine("fs2").directory()));
+    }
+
     /** Returns the TCP port of a machine's brick of a volume. */
     public String brickPort(String machine, String volume) throws IOException {
         return sh(

@@ -30,6 +30,7 @@ class VolumeTest {
             user.createFiles(MOUNT);
             user.isRefused();
             lab.replaceDisk("fs2", "files");
+            assertThat(lab.daemonLogs()).contains("compared entries");
             assertThat(lab.sh("fs2", "cat %s/secret".formatted(BRICK)))
                     .contains(UnprivilegedUser.SECRET);
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);

@@ -19,6 +19,7 @@ import io.aplomb.storage.restic.Restic;
 import io.aplomb.storage.volume.DirectReading;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.node.VolumeResources;
+import io.aplomb.storage.volume.node.VolumeSeeding;
 import io.aplomb.storage.volume.node.VolumeStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,8 @@ public record NodeContext(
         Path state,
         Path configuration,
         DatabaseCatalog databases,
-        BackupClient peers) {
+        BackupClient peers,
+        VolumeSeeding.Factory seedings) {
     /** Returns the catalog's store. */
     public CatalogStore store() {
         return new CatalogStore(node);

@@ -19,6 +19,7 @@ import io.aplomb.storage.restic.ScratchDirectory;
 import io.aplomb.storage.restic.SnapshotFiles;
 import io.aplomb.storage.restic.SpaceGuard;
 import io.aplomb.storage.restic.Supplement;
+import io.aplomb.storage.volume.node.VolumeSeeding;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -299,6 +300,7 @@ record Restoration(RunContext context) {
         try (ScratchDirectory work = context.scratch()) {
             LaterBackups later = new LaterBackups(context, backup, request.timeMs());
             FileRestore restore = new FileRestore(supplement, work.path(), request.keepsNewer());
+            Optional<VolumeSeeding> seeding = seeding();
             FileRestore.Producer producer =
                     directory -> {
                         String extracted = extract(backup, supplement, directory);
@@ -309,21 +311,43 @@ record Restoration(RunContext context) {
                                         "placing the files in " + target.path(),
                                         () ->
                                                 Amounts.progress(
-                                                        restore.placedBytes(),
+                                                        Math.min(
+                                                                backup.sizeBytes(),
+                                                                restore.placedBytes()
+                                                                        + seeding.map(
+                                                                                        VolumeSeeding
+                                                                                                ::sentBytes)
+                                                                                .orElse(0L)),
                                                         backup.sizeBytes(),
                                                         SystemClock.nowMs() - startMs));
                         return extracted;
                     };
+            FileRestore.Stager stager =
+                    files ->
+                            seeding.isPresent()
+                                    && seeding.get()
+                                            .attempt(
+                                                    files,
+                                                    backup.sizeBytes(),
+                                                    target.path(),
+                                                    work.path());
             String result =
                     into.isPresent()
                             ? restore.fill(target, producer)
-                            : SpaceGuard.run(target.path(), () -> restore.merge(target, producer));
+                            : SpaceGuard.run(
+                                    target.path(), () -> restore.merge(target, producer, stager));
             return "%s, from the backup that began at %s%s"
                     .formatted(
                             result,
                             JobReport.time(backup.startedAtMs()),
                             later.description(Path.of("")));
         }
+    }
+
+    private Optional<VolumeSeeding> seeding() throws IOException {
+        return context.job().settings().source() instanceof Source.SharedVolume(String name)
+                ? Optional.of(context.local().seedings().create(name))
+                : Optional.empty();
     }
 
     private String extract(Backup backup, Supplement supplement, Path target)

@@ -11,6 +11,7 @@ import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.Diagnosis;
+import io.aplomb.storage.volume.Filling;
 import io.aplomb.storage.volume.HealProgress;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Tuning;
@@ -45,6 +46,7 @@ final class HealCommands {
         if (call.arguments().has(NEW_DISK)) {
             reset(call, call.observe(name), call.required(NEW_DISK));
         } else {
+            awaitFilled(call, name);
             start(call, name);
         }
         awaitHealed(call, name);
@@ -87,7 +89,7 @@ final class HealCommands {
     /**
      * Creates a brick anew on an empty disk. Gluster marks the other bricks as its sources before
      * it starts it, and restarts the self-heal daemons, which begin by themselves. A brick that is
-     * online is left as it is, so the command can be repeated.
+     * online or being filled is left as it is, so the command can be repeated.
      */
     private static void reset(VolumeCall call, Volume volume, String label)
             throws CommandFailure, IOException, InterruptedException {
@@ -109,7 +111,7 @@ final class HealCommands {
     static void reset(VolumeCall call, Volume volume, Brick brick, boolean rootDisk)
             throws CommandFailure, IOException, InterruptedException {
         String label = volume.node(brick) + ':' + brick.path();
-        if (volume.report(brick).isOnline()) {
+        if (volume.report(brick).isOnline() || volume.report(brick).isFilling()) {
             return;
         }
         Optional<String> objection = Safety.objectionToReset(volume, brick);
@@ -127,17 +129,55 @@ final class HealCommands {
                         "reset-brick",
                         volume.name(),
                         List.of(brick.name(), brick.name(), "commit", "force"));
+        fill(call, volume, brick);
+    }
+
+    /** Has a brick that Gluster has just created filled by a direct copy, if that is possible. */
+    static void fill(VolumeCall call, Volume volume, Brick brick)
+            throws CommandFailure, IOException, InterruptedException {
+        String label = volume.node(brick) + ':' + brick.path();
         call.await(
                 ClientResources.LIMIT,
                 () ->
                         call.observe(volume.name()).report(brick).isOnline()
                                 ? Optional.empty()
                                 : Optional.of("waiting for the brick " + label));
+        try {
+            if (!brick.arbiter()) {
+                call.peers().beginFilling(volume, brick);
+            }
+        } catch (IOException refused) {
+            call.progress(
+                    "Gluster's heals fill the brick, which is slower: " + refused.getMessage());
+        }
+    }
+
+    /** Waits until no brick is being filled, and fails if another one is lost meanwhile. */
+    static void awaitFilled(VolumeCall call, String name)
+            throws CommandFailure, IOException, InterruptedException {
+        call.await(
+                HEAL_LIMIT,
+                () -> {
+                    Volume volume = call.observe(name);
+                    for (Brick brick : volume.definition().bricks()) {
+                        BrickReport report = volume.report(brick);
+                        if (report.isFilling()) {
+                            VolumeCall.requireOnline(volume, Filling.others(volume, brick));
+                            return Optional.of(
+                                    "filling the brick on %s: %d MB received"
+                                            .formatted(
+                                                    volume.node(brick),
+                                                    report.fill().receivedBytes() / 1_000_000));
+                        }
+                    }
+                    return Optional.empty();
+                });
     }
 
     /** Waits until nothing is pending, and fails if a brick is lost or the heals are blocked. */
     static void awaitHealed(VolumeCall call, String name)
             throws CommandFailure, IOException, InterruptedException {
+        awaitFilled(call, name);
         tune(call, call.whole(name));
         AtomicLong progressMs = new AtomicLong(SystemClock.nowMs());
         HealProgress heals = new HealProgress();

@@ -3,6 +3,7 @@ package io.aplomb.storage.volume.cli;
 import io.aplomb.host.command.CommandFailure;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
+import io.aplomb.storage.volume.BrickReport;
 import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Volume;
 import io.aplomb.storage.volume.node.VolumeResources;
@@ -21,6 +22,13 @@ final class RemoveCommand {
         String name = call.operand(0);
         Volume volume = call.volume(name);
         boolean destroy = isConfirmedDestroy(call);
+        ClientResources.refuse(
+                call.observe(name).reports().values().stream()
+                        .filter(BrickReport::isFilling)
+                        .map(each ->
+                                "the brick %s is being filled; to wait for that, run: aplomb volume heal %s"
+                                        .formatted(each.brick(), name))
+                        .toList());
         if (destroy) {
             checkDestroy(call, volume);
         }

@@ -7,6 +7,7 @@ import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Definition;
+import io.aplomb.storage.volume.Filling;
 import io.aplomb.storage.volume.HealProgress;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.ServerChange;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -155,8 +157,25 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
             }
         }
         detachFormerServers();
+        HealCommands.awaitFilled(call, name);
         call.await(ClientResources.LIMIT, this::offlineBrick);
         HealCommands.awaitHealed(call, name);
+        recordNames();
+    }
+
+    /**
+     * Lets later bricks be filled directly. Gluster sets this option only for a volume that begins
+     * with several copies, and accepts it only while no heal is pending.
+     */
+    private void recordNames() throws CommandFailure, InterruptedException {
+        if (!call.volume(name).definition().options().containsKey(Filling.NAME_RECORDS)) {
+            try {
+                gluster().recordNames(name);
+            } catch (IOException refused) {
+                call.progress(
+                        "Warning: a new brick will be filled slowly: " + refused.getMessage());
+            }
+        }
     }
 
     /**
@@ -241,7 +260,7 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
                                 : Optional.of(
                                         "waiting for %s to learn of the volume".formatted(node)));
         Volume volume = call.observe(name);
-        if (volume.report(brick).state().lacksDisk()) {
+        if (volume.report(brick).state().lacksDisk() && !volume.report(brick).isFilling()) {
             requireCompleteWithout(call, name, node);
             if (volume.bricksOn(node).stream()
                     .allMatch(each -> volume.report(each).state().lacksDisk())) {
@@ -275,7 +294,15 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
         call.progress("creating the brick %s:%s".formatted(change.node(), brick.path()));
         String target = successor.arguments().getFirst();
         gluster().change("replace-brick", name, List.of(brick.name(), target, "commit", "force"));
-        current();
+        fillNewBrick(each -> each.name().equals(target));
+    }
+
+    private void fillNewBrick(Predicate<Brick> added)
+            throws CommandFailure, IOException, InterruptedException {
+        Volume volume = current();
+        for (Brick brick : volume.bricksOn(change.node()).stream().filter(added).toList()) {
+            HealCommands.fill(call, volume, brick);
+        }
     }
 
     /** Without bricks to give up, it finishes an exchange that was interrupted. */
@@ -306,7 +333,7 @@ record ServerReplacement(VolumeCall call, String name, ServerChange change) {
                         member.runsResources()
                                 ? successor.arguments("replica", "3")
                                 : successor.arguments("replica", "3", "arbiter", "1"));
-        current();
+        fillNewBrick(_ -> true);
     }
 
     private void prepare(NewBricks successor)

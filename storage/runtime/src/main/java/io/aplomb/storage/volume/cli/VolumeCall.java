@@ -132,14 +132,18 @@ record VolumeCall(
     /** Returns a volume whose bricks are all online. */
     Volume whole(String name) throws CommandFailure {
         Volume volume = observe(name);
-        for (Brick brick : volume.definition().bricks()) {
+        requireOnline(volume, volume.definition().bricks());
+        return volume;
+    }
+
+    static void requireOnline(Volume volume, List<Brick> bricks) throws CommandFailure {
+        for (Brick brick : bricks) {
             if (!volume.report(brick).isOnline()) {
                 throw CommandFailure.because(
                         "the brick %s:%s is not online".formatted(volume.node(brick), brick.path()),
-                        "  see: aplomb volume status " + name);
+                        "  see: aplomb volume status " + volume.name());
             }
         }
-        return volume;
     }
 
     /** Returns the command on a server of a volume whose nodes are all online. */

@@ -39,15 +39,23 @@ record HealExamination(Volume volume, Brick brick, ServerClient peers) {
             String name = volume.name();
             boolean copying =
                     Gluster.LOCAL.run("volume", "heal", name, "info", "summary").isHealing();
-            List<HealEntry> all = Gluster.LOCAL.pendingHeals(name);
-            List<HealEntry> pending =
-                    all.stream().filter(each -> each.brick().equals(brick.name())).toList();
-            List<String> split =
-                    Gluster.LOCAL.conflicts(name, all).stream()
-                            .filter(each -> each.bricks().contains(brick.name()))
-                            .map(Conflict::path)
-                            .toList();
             BrickFiles files = new BrickFiles(Path.of(brick.path()));
+            List<HealEntry> pending;
+            List<String> split;
+            try {
+                List<HealEntry> all = Gluster.LOCAL.pendingHeals(name);
+                pending = all.stream().filter(each -> each.brick().equals(brick.name())).toList();
+                split =
+                        Gluster.LOCAL.conflicts(name, all).stream()
+                                .filter(each -> each.bricks().contains(brick.name()))
+                                .map(Conflict::path)
+                                .toList();
+            } catch (IOException failed) {
+                // Gluster cannot write its list if a pending name is not UTF-8.
+                LOG.debug("cannot list the heals of {}: {}", name, failed.getMessage());
+                pending = files.pending(brick.name());
+                split = volume.report(brick).heals().splitFiles();
+            }
             List<String> directories = files.directoriesOf(pending);
             boolean growing = watch.takeDifferences(differences(files, directories));
             if (copying || growing) {

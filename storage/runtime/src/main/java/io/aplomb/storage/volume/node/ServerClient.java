@@ -84,6 +84,7 @@ public record ServerClient(Transport transport) {
 
     static final Operation<BrickName, Integer> COMPARE =
             new Operation<>("volumes.compare", BrickName.class, Integer.class);
+    static final Operation<BrickName, Empty> FILL = Operation.of("volumes.fill", BrickName.class);
     static final Operation<BrickPaths, Sizes> SIZES =
             new Operation<>("volumes.sizes", BrickPaths.class, Sizes.class);
     static final Operation<VolumePaths, Boolean> LOOK_UP =
@@ -221,6 +222,11 @@ public record ServerClient(Transport transport) {
     /** Implements {@link BrickComparison#run} on a brick. */
     public int compare(Volume volume, Brick brick) throws IOException {
         return named().call(volume.node(brick), COMPARE, new BrickName(volume, brick));
+    }
+
+    /** Implements {@link BrickFiller#begin} on a brick. */
+    public void beginFilling(Volume volume, Brick brick) throws IOException {
+        named().run(volume.node(brick), FILL, new BrickName(volume, brick));
     }
 
     /** Implements {@link BrickFiles#sizes} on a brick. */

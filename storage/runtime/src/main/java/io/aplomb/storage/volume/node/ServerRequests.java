@@ -1,10 +1,14 @@
 package io.aplomb.storage.volume.node;
 
+import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.host.time.Loop;
 import io.aplomb.storage.gluster.BrickFiles;
 import io.aplomb.storage.gluster.BrickRepair;
+import io.aplomb.storage.gluster.BrickStaging;
 import io.aplomb.storage.gluster.DurableNames;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Ganesha;
@@ -31,6 +35,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -105,6 +111,43 @@ record ServerRequests(
         addRepairHandlers(operations);
     }
 
+    Map<String, MachineStreams.Service> streams(Path state) {
+        return Map.of(
+                BrickTransfer.STREAM.name(),
+                (call, socket) -> {
+                    AgentPaths paths = AgentPaths.of(node().self(), state);
+                    onOwnThread(() -> BrickTransfer.serve(call, socket, this::files, paths));
+                },
+                SeedStream.STREAM.name(),
+                (call, socket) -> {
+                    SeedStream.Request request = call.request(SeedStream.STREAM);
+                    onOwnThread(() -> seed(request, SeedStream.Link.of(socket)));
+                });
+    }
+
+    void seed(SeedStream.Request request, SeedStream.Link link)
+            throws IOException, InterruptedException {
+        supervisor(request.brick()).seeding(() -> SeedStream.serve(request, link, this::files));
+    }
+
+    /** A walk through a brick would occupy the carrier of a virtual thread. */
+    private static void onOwnThread(Loop.Task work) throws IOException {
+        FutureTask<Void> task =
+                new FutureTask<>(() -> {
+                    work.run();
+                    return null;
+                });
+        Thread.ofPlatform().daemon().name("brick-stream").start(task);
+        try {
+            task.get();
+        } catch (ExecutionException failed) {
+            throw new IOException(task.exceptionNow().toString(), failed);
+        } catch (InterruptedException _) {
+            task.cancel(true);
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void addRepairHandlers(Operations operations) {
         operations
                 .on(ServerClient.COUNT_NAMES, this::countNames)
@@ -112,6 +155,9 @@ record ServerRequests(
                         ServerClient.REPAIR,
                         repair -> BrickRepair.run(files(repair.brick()), repair.request()))
                 .on(ServerClient.COMPARE, this::compare)
+                .onVoid(
+                        ServerClient.FILL,
+                        name -> supervisor(name).beginFilling(volume(name), brick(name)))
                 .on(
                         ServerClient.SIZES,
                         it -> new ServerClient.Sizes(files(it.brick()).sizes(it.paths())))
@@ -119,13 +165,24 @@ record ServerRequests(
     }
 
     private int compare(ServerClient.BrickName name) throws IOException, InterruptedException {
-        Supervisor supervisor = supervisors.get(name.volume());
-        VolumeStore store = new VolumeStore(node());
-        Optional<Volume> volume = store.find(name.volume());
-        if (supervisor == null || volume.isEmpty()) {
-            throw CallFailedException.unavailable("the volume is not supervised yet");
-        }
-        return supervisor.comparisons().run(store, volume.get(), brick(name));
+        return supervisor(name)
+                .comparisons()
+                .run(new VolumeStore(node()), volume(name), brick(name));
+    }
+
+    private Supervisor supervisor(ServerClient.BrickName name) throws IOException {
+        return Optional.ofNullable(supervisors.get(name.volume()))
+                .orElseThrow(ServerRequests::unsupervised);
+    }
+
+    private Volume volume(ServerClient.BrickName name) throws IOException {
+        return new VolumeStore(node())
+                .find(name.volume())
+                .orElseThrow(ServerRequests::unsupervised);
+    }
+
+    private static IOException unsupervised() {
+        return CallFailedException.unavailable("the volume is not supervised yet");
     }
 
     private static void refuse(Optional<String> reason) throws IOException {
@@ -172,6 +229,7 @@ record ServerRequests(
 
     private static void prepareReset(String name, Brick brick, boolean ownDisk)
             throws IOException, InterruptedException {
+        refuseWhileFilling(Path.of(brick.path()));
         new LocalBrick(name, brick).removeRemains();
         Path path = Path.of(brick.path());
         boolean exists = Files.exists(path, LinkOption.NOFOLLOW_LINKS);
@@ -182,8 +240,15 @@ record ServerRequests(
         LocalBrick.prepareParent(path);
     }
 
+    private static void refuseWhileFilling(Path brick) throws IOException {
+        if (new BrickStaging(brick).holdsOriginal()) {
+            throw CallFailedException.refused(brick + " is being filled already");
+        }
+    }
+
     private static void createEmpty(ServerClient.NewBrick brick)
             throws IOException, InterruptedException {
+        refuseWhileFilling(brick.path());
         refuse(diskObstacle(FixedPath.existingAncestor(brick.path()), brick.ownDisk()));
         LocalBrick.prepareParent(brick.path());
         Files.createDirectories(brick.path());
@@ -214,8 +279,10 @@ record ServerRequests(
         Supervisor supervisor = supervisors.get(name);
         List<BrickReport> reports = new ArrayList<>();
         for (Brick brick : bricks(name)) {
-            BrickReport fresh = new LocalBrick(name, brick).examine();
-            reports.add(supervisor == null ? fresh : supervisor.complete(fresh));
+            reports.add(
+                    supervisor == null
+                            ? new LocalBrick(name, brick).examine()
+                            : supervisor.examine(brick));
         }
         return reports;
     }

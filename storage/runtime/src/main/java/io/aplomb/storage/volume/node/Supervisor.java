@@ -3,6 +3,8 @@ package io.aplomb.storage.volume.node;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
+import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.BrickSeed;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.gluster.Glusterd;
@@ -20,6 +22,7 @@ import io.aplomb.storage.volume.Definition;
 import io.aplomb.storage.volume.Safety;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +63,18 @@ final class Supervisor {
     private final BrickDurability durability = new BrickDurability();
     private final StaleBricks staleBricks = new StaleBricks();
 
-    /** Finds the stale bricks. The main loop may then be waiting for the server that is lost. */
+    private final Function<Brick, BrickTransfer> transfers;
+    private final Map<String, BrickFiller> fillers = new ConcurrentHashMap<>();
+
+    /** Held while a restore prepares files beside the bricks. */
+    private final ReentrantLock seeding = new ReentrantLock();
+
+    private boolean hasDiscardedSeeds; // confined to comparing
+
+    /**
+     * Finds the stale bricks, and watches the fillings. The main loop may then be waiting for the
+     * server that is lost.
+     */
     private final Loop examining;
 
     private final Map<Brick, BrickMonitor> monitors = new HashMap<>(); // confined to monitoring
@@ -76,8 +92,10 @@ final class Supervisor {
             String name,
             Supplier<Optional<ClusterNode>> nodes,
             ServerClient peers,
-            GlusterTls tls) {
+            GlusterTls tls,
+            Function<Brick, BrickTransfer> transfers) {
         this.name = name;
+        this.transfers = transfers;
         this.tls = tls;
         this.nodes = nodes;
         this.peers = peers;
@@ -93,8 +111,9 @@ final class Supervisor {
             String name,
             Supplier<Optional<ClusterNode>> nodes,
             ServerClient peers,
-            GlusterTls tls) {
-        Supervisor supervisor = new Supervisor(name, nodes, peers, tls);
+            GlusterTls tls,
+            Function<Brick, BrickTransfer> transfers) {
+        Supervisor supervisor = new Supervisor(name, nodes, peers, tls, transfers);
         supervisor.loop.start();
         supervisor.monitoring.start();
         supervisor.comparing.start();
@@ -111,10 +130,12 @@ final class Supervisor {
         comparing.stop();
         monitoring.stop();
         loop.stop();
+        fillers.values().forEach(BrickFiller::stop);
     }
 
-    /** Adds to a fresh report what only watching over time shows. */
-    BrickReport complete(BrickReport fresh) {
+    /** Returns a fresh report, with what only watching over time shows. */
+    BrickReport examine(Brick brick) throws IOException {
+        BrickReport fresh = filler(brick).examine();
         BrickReport known = latest.getOrDefault(fresh.brick(), fresh);
         boolean unconnected = fresh.isOnline() && known.state() == BrickState.UNCONNECTED;
         return fresh.with(
@@ -136,6 +157,31 @@ final class Supervisor {
         return Math.max(fresh.heals().pending(), comparisons.differingFiles());
     }
 
+    /** Implements {@link BrickFiller#begin}. */
+    void beginFilling(Volume volume, Brick brick) throws IOException, InterruptedException {
+        seeding(() -> filler(brick).begin(peers.observe(volume, _ -> true)));
+    }
+
+    /**
+     * Runs work that uses a {@link BrickSeed} or moves a brick, unless other such work is running.
+     */
+    void seeding(Loop.Task work) throws IOException, InterruptedException {
+        if (!seeding.tryLock()) {
+            throw new IOException("a restore is writing to the bricks");
+        }
+        try {
+            work.run();
+        } finally {
+            seeding.unlock();
+        }
+    }
+
+    private BrickFiller filler(Brick brick) {
+        return fillers.computeIfAbsent(
+                brick.name(),
+                _ -> new BrickFiller(new LocalBrick(name, brick), peers, transfers.apply(brick)));
+    }
+
     Comparisons comparisons() {
         return comparisons;
     }
@@ -145,7 +191,7 @@ final class Supervisor {
         return durability.problems();
     }
 
-    private void compare() throws InterruptedException {
+    private void compare() throws IOException, InterruptedException {
         Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
         Optional<Volume> volume = store.flatMap(each -> each.find(name));
         if (volume.isPresent()) {
@@ -153,6 +199,20 @@ final class Supervisor {
                 durability.check(new LocalBrick(name, brick));
             }
             comparisons.check(store.orElseThrow(), volume.get());
+            if (!hasDiscardedSeeds) {
+                hasDiscardedSeeds = true;
+                discardSeeds(volume.get().bricksOn(store.orElseThrow().node().self()));
+            }
+        }
+    }
+
+    /** Frees the space of a restore that a former daemon has left unfinished. */
+    private void discardSeeds(List<Brick> bricks) throws IOException, InterruptedException {
+        for (Brick brick : bricks) {
+            BrickSeed seed = new BrickSeed(new BrickFiles(Path.of(brick.path())));
+            if (seed.exists()) {
+                seeding(seed::discard);
+            }
         }
     }
 
@@ -160,6 +220,9 @@ final class Supervisor {
         Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
         Optional<Volume> volume = store.flatMap(each -> each.find(name));
         if (volume.isPresent()) {
+            for (Brick brick : volume.get().bricksOn(store.orElseThrow().node().self())) {
+                filler(brick).check(store.orElseThrow().reachable(volume.get()));
+            }
             staleBricks.check(store.orElseThrow(), volume.get());
         }
     }
@@ -368,7 +431,7 @@ final class Supervisor {
         BrickReport committed = volume.report(local.brick());
         BrickReport report;
         try {
-            BrickReport found = local.examine();
+            BrickReport found = filler(local.brick()).examine();
             if (found.state().lacksDisk()) {
                 // Gluster's own check does not notice an empty disk under a running process.
                 local.kill();
@@ -384,6 +447,7 @@ final class Supervisor {
                                     watch.observe(found.state(), connected, nowMs),
                                     found.condition().protections()),
                             found.space(),
+                            found.fill(),
                             new Heals(
                                     pending,
                                     known.splitFiles(),
@@ -416,7 +480,8 @@ final class Supervisor {
                                     report.condition(),
                                     report.space(),
                                     report.heals(),
-                                    report.comparison()));
+                                    report.comparison(),
+                                    report.fill()));
         }
     }
 

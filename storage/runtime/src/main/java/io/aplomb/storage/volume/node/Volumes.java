@@ -1,13 +1,16 @@
 package io.aplomb.storage.volume.node;
 
+import io.aplomb.cluster.agent.AgentPaths;
 import io.aplomb.cluster.agent.ResourceAgent;
 import io.aplomb.cluster.controller.NodeSession;
 import io.aplomb.cluster.node.ClusterNode;
+import io.aplomb.host.control.MachineStreams;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.Poll;
 import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.gluster.MountPoint;
+import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +43,7 @@ public final class Volumes implements AutoCloseable {
     /** A node renews its certificate a year before it expires, so the copy need not hurry. */
     private static final long REFRESH_ROUNDS = 60;
 
+    private final Path state;
     private final GlusterTls tls;
     private final Map<String, Supervisor> supervisors = new ConcurrentHashMap<>();
     private volatile Supplier<Optional<ClusterNode>> nodes = Optional::empty;
@@ -53,6 +58,7 @@ public final class Volumes implements AutoCloseable {
 
     /** Creates the volumes of the node that has a state directory. */
     public Volumes(Path state) {
+        this.state = state;
         this.tls = new GlusterTls(state);
     }
 
@@ -78,9 +84,10 @@ public final class Volumes implements AutoCloseable {
      *
      * @param running supplies this machine's node, while it is running
      */
-    public synchronized void start(Supplier<Optional<ClusterNode>> running, ServerClient peers) {
+    public synchronized void start(
+            Supplier<Optional<ClusterNode>> running, ServerClient peers, MachineStreams streams) {
         nodes = running;
-        loop = new Loop("volumes", () -> follow(peers), this::pauseMs);
+        loop = new Loop("volumes", () -> follow(peers, streams), this::pauseMs);
         loop.start();
     }
 
@@ -99,7 +106,8 @@ public final class Volumes implements AutoCloseable {
                 : INTERVAL_MS;
     }
 
-    private synchronized void follow(ServerClient peers) throws IOException, InterruptedException {
+    private synchronized void follow(ServerClient peers, MachineStreams streams)
+            throws IOException, InterruptedException {
         if (loop == null) {
             return;
         }
@@ -109,7 +117,7 @@ public final class Volumes implements AutoCloseable {
         supervisors.values().removeIf(Supervisor::hasEnded);
         Optional<VolumeStore> store = nodes.get().map(VolumeStore::new);
         if (store.isPresent()) {
-            supervise(store.get(), peers);
+            supervise(store.get(), peers, streams);
             checkMounts(store.get());
         }
     }
@@ -145,12 +153,17 @@ public final class Volumes implements AutoCloseable {
         }
     }
 
-    private void supervise(VolumeStore store, ServerClient peers) {
+    private void supervise(VolumeStore store, ServerClient peers, MachineStreams streams) {
+        Function<Brick, BrickTransfer> transfers =
+                brick ->
+                        new BrickTransfer(
+                                brick, streams, AgentPaths.of(store.node().self(), state));
         for (Volume volume : store.all()) {
             lost.start();
             if (volume.nodes().contains(store.node().self())) {
                 supervisors.computeIfAbsent(
-                        volume.name(), name -> Supervisor.start(name, nodes, peers, tls));
+                        volume.name(),
+                        name -> Supervisor.start(name, nodes, peers, tls, transfers));
             }
         }
     }
@@ -223,7 +236,27 @@ public final class Volumes implements AutoCloseable {
 
     /** Adds the handlers of the requests that {@link ServerClient} sends. */
     public void addHandlers(Operations operations) {
-        new ServerRequests(() -> nodes.get(), supervisors, tls).addHandlers(operations);
+        requests().addHandlers(operations);
+    }
+
+    /** Returns the services of the streams that fill bricks. */
+    public Map<String, MachineStreams.Service> streams() {
+        return requests().streams(state);
+    }
+
+    /** Returns the way in which a node writes restored files directly to the bricks. */
+    public VolumeSeeding.Factory seedings(
+            ClusterNode node, ServerClient peers, MachineStreams streams) {
+        SeedStream.Opener opener =
+                (server, request) ->
+                        server.equals(node.self())
+                                ? SeedStream.toSelf(server, link -> requests().seed(request, link))
+                                : SeedStream.toOther(server, streams, request);
+        return name -> new VolumeSeeding(new VolumeStore(node), peers, opener, name);
+    }
+
+    private ServerRequests requests() {
+        return new ServerRequests(() -> nodes.get(), supervisors, tls);
     }
 
     /** Ends the supervision. The bricks and the mounts keep running. */
