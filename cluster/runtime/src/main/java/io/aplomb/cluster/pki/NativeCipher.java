@@ -49,7 +49,7 @@ public final class NativeCipher extends CipherSpi {
     }
 
     static boolean isInstalled() {
-        return Security.getProviders()[0] instanceof OpenSsl;
+        return Arrays.stream(Security.getProviders()).anyMatch(OpenSsl.class::isInstance);
     }
 
     static Provider provider(AesGcm library) {

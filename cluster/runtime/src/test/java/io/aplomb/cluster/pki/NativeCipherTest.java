@@ -29,6 +29,16 @@ class NativeCipherTest {
         provider = NativeCipher.provider(AesGcm.load().orElseThrow());
     }
 
+    @Test
+    void provider_behindAnother_countsAsInstalled() {
+        Security.addProvider(provider);
+        try {
+            assertThat(NativeCipher.isInstalled()).isTrue();
+        } finally {
+            Security.removeProvider(provider.getName());
+        }
+    }
+
     private byte[] bytes(int length) {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
