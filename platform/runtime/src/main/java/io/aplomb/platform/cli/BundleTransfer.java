@@ -129,13 +129,22 @@ record BundleTransfer(Ssh ssh, String cache, Consumer<String> progress) {
         ssh.output(Ssh.script(SCRIPT, List.of(copy, cache, "keep")), Ssh.Input.NONE);
     }
 
-    /** Requires room for the bundle and its files. */
+    /** Requires room for the bundle and its files, for which it gives up an interrupted copy. */
     private Base examine(String copy, long sizeBytes) throws IOException, InterruptedException {
+        return examine(copy, sizeBytes, true);
+    }
+
+    private Base examine(String copy, long sizeBytes, boolean mayForget)
+            throws IOException, InterruptedException {
         String[] fields =
                 (FileTransfer.lastLine(ssh, SCRIPT, List.of(copy, cache, "examine")) + ",,,")
                         .split(",", -1);
         try {
             long freeBytes = Long.parseLong(fields[0].strip()) << 10;
+            if (freeBytes < 2 * sizeBytes && mayForget && !fields[2].isEmpty()) {
+                ssh.output(Ssh.script(SCRIPT, List.of(copy, cache, "forget")), Ssh.Input.NONE);
+                return examine(copy, sizeBytes, false);
+            }
             if (freeBytes < 2 * sizeBytes) {
                 throw new IOException(
                         "%s has %s free for %s, and %s are needed"

@@ -224,7 +224,14 @@ public final class Releases {
             throws IOException, InterruptedException {
         List<Extraction.Release> bases = bases(offer.series());
         LocalSystem.createRootDirectory(root);
-        Extraction.requireSpace(root, offer.sizeBytes());
+        try {
+            Extraction.requireSpace(root, offer.sizeBytes());
+        } catch (IOException full) {
+            // What an interrupted upload has left must not refuse each repetition.
+            discard(arrived(offer.series()));
+            deleteRemoved();
+            throw full;
+        }
         boolean isRight =
                 extract(offer.digest(), offer.series(), bases, in, offer.digest()::equals);
         discard(arrived(offer.series()));

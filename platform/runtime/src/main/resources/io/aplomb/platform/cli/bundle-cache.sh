@@ -7,6 +7,8 @@ action=$3;
 case $action in
 # Writes a small copy. It removes the cache, which could keep a former private key for ever.
   write) rm -rf "$2"; cat >"$1";;
+# Frees the space of an interrupted copy.
+  forget) rm -f "$2/arrived" "$2/arrived.blocks";;
 # Keeps what an interrupted copy has left, and prints the free KiB beside the copy, and the three indexes in the cache.
   examine)
     if [ -s "$2/partial.blocks" ] && [ -f "$2/partial" ]; then
