@@ -76,15 +76,18 @@ public final class FileNodes {
 
     /** Removes the ACL that a directory passes on to new files, if it has one (acl(5)). */
     public static void removeDefaultAcl(byte[] path) throws SystemCallException {
+        removeAttribute(path, "system.posix_acl_default");
+    }
+
+    /** Removes an extended attribute of a file, or of a symbolic link itself, if it has that. */
+    public static void removeAttribute(byte[] path, String name) throws SystemCallException {
         try {
             Libc.call(
                     "lremovexattr",
                     (arena, state) ->
                             (int)
                                     LREMOVEXATTR.invokeExact(
-                                            state,
-                                            text(arena, path),
-                                            arena.allocateFrom("system.posix_acl_default")));
+                                            state, text(arena, path), arena.allocateFrom(name)));
         } catch (SystemCallException failed) {
             if (failed.errno() != ENODATA && failed.errno() != EOPNOTSUPP) {
                 throw failed;

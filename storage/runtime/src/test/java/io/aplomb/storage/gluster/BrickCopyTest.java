@@ -87,10 +87,15 @@ class BrickCopyTest {
                 """
                 missed $odd; missed away; missed deleted
                 cp -a copy/d/$odd copy/d/away; rm copy/d/$odd/second
+                setfattr -n trusted.gfid2path.own -v $(uuid dd)/file copy/d/file
+                setfattr -n trusted.gfid2path.other -v $(uuid 22)/second copy/d/file
                 touch copy/d/deleted; gfid 44 copy/d/deleted; touch copy/d/unknown source/d/unknown
                 """);
 
         assertThat(complete(manifest())).isEqualTo(3);
+        assertThat(sh("getfattr -m gfid2path copy/d/file"))
+                .contains(".own")
+                .doesNotContain(".other");
         assertThat(sh("ls copy/d; ls copy/.glusterfs").lines())
                 .containsExactly("file", "link", "00", "11", "33", "dd", "indices");
         assertThat(sh("[ -f copy/.glusterfs/indices/entry-changes/$(uuid dd)/$odd ] && echo kept"))
