@@ -73,9 +73,14 @@ public record BrickStaging(Path brick) {
     }
 
     /** Removes what an interrupted {@link BrickCopy} has added, and returns whether files exist. */
-    public boolean prepareCopy() throws IOException {
+    public boolean prepareCopy() throws IOException, InterruptedException {
+        if (!Files.exists(copy())) {
+            return false;
+        }
         FileTrees.delete(new BrickFiles(copy()).internal());
-        return Files.exists(copy());
+        // rsync must treat each name separately, and a name may have changed since.
+        Program.FIND.run(LIMIT, copy().toString(), "!", "-type", "d", "-links", "+1", "-delete");
+        return true;
     }
 
     /** Puts the completed copy in the brick's place, once it is on the disk. */

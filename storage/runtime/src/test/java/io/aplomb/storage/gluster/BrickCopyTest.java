@@ -140,6 +140,17 @@ class BrickCopyTest {
     }
 
     @Test
+    void interruptedComparison_leavesNeitherHandlesNorHardLinks() throws Exception {
+        complete(manifest());
+        BrickStaging staging = new BrickStaging(directory.resolve("brick"));
+        sh("mkdir %1$s; mv copy %1$s".formatted(staging.directory().getFileName()));
+
+        assertThat(staging.prepareCopy()).isTrue();
+        assertThat(sh("cd .brick.*/copy; ls -A; find . -type f -printf '%n\\n'").lines())
+                .containsExactly("d", "1");
+    }
+
+    @Test
     void manifestThatEndsEarly_isRefused() throws Exception {
         byte[] whole = manifest();
 
