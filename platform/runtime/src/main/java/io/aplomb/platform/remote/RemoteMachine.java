@@ -45,8 +45,7 @@ public record RemoteMachine(Ssh ssh, Set<String> facts, List<Requirement> requir
      */
     private static final String TRY_PROGRAM =
             "program=$(command -v aplomb || find /usr/local/bin/aplomb 2>/dev/null || true);"
-                    + " [ -z \"$program\" ] || grep -qsF %s /proc/net/unix".formatted(SOCKET)
-                    + " || systemctl -q is-active aplomb 2>/dev/null"
+                    + " [ -z \"$program\" ] || systemctl -q is-active aplomb 2>/dev/null"
                     + " || (ulimit -c 0; APLOMB_JAVA_OPTS=-XX:ErrorFile=/dev/null \"$program\" --version) >/dev/null 2>&1"
                     + " || echo \"broken $program\"";
 
