@@ -358,7 +358,7 @@ final class PostgresqlContents implements Contents {
                 return session.rows(
                         name.database(), INDEXES.formatted(CHECK_IF_SMALL, HAS_CHECK, name.oid()));
             } catch (IOException _) {
-                // The checks of the single indexes will tell which of them fail.
+                // The checks of the single indexes report which of them fail.
                 checkableDatabase = "";
             }
         }

@@ -16,7 +16,7 @@ import java.util.Objects;
 /**
  * The directory beside a brick in which its {@link BrickCopy} is made. Meanwhile, it also has the
  * brick that Gluster has created, so nothing can start that. Each change is one rename, and the
- * directory alone tells a restarted daemon what is left to do. Only root can enter it.
+ * directory alone shows a restarted daemon what is left to do. Only root can enter it.
  */
 public record BrickStaging(Path brick) {
     private static final Duration LIMIT = Duration.ofDays(1);
