@@ -104,11 +104,11 @@ final class LocalSystem {
 
     /**
      * Creates a directory and its parents unless they exist, so that all accounts can enter them
-     * whatever the daemon's umask.
+     * whatever the daemon's umask. The steps of an {@code apply} call this concurrently.
      *
      * @throws IOException if an account other than root can change what it contains
      */
-    static void createRootDirectory(Path directory) throws IOException {
+    static synchronized void createRootDirectory(Path directory) throws IOException {
         SystemAccount other = SystemAccount.controlling(directory);
         if (other.switched()) {
             throw new IOException(

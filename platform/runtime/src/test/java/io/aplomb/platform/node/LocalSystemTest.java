@@ -6,8 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.platform.compile.Requirement;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class LocalSystemTest {
     @Test
@@ -24,6 +30,23 @@ class LocalSystemTest {
                         LocalSystem.present(
                                 List.of("python3>=3", "python3>=3.9", "python3>=3.100", "sh>=0")))
                 .containsExactly("python3>=3", "python3>=3.9");
+    }
+
+    @Test
+    void createRootDirectory_concurrently_succeedsForAll(@TempDir Path directory) throws Exception {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (int round = 0; round < 20; round++) {
+                Path wanted = directory.resolve(round + "/a/b/c");
+                Callable<Boolean> create =
+                        () -> {
+                            LocalSystem.createRootDirectory(wanted);
+                            return Files.isDirectory(wanted);
+                        };
+                for (Future<Boolean> each : threads.invokeAll(Collections.nCopies(8, create))) {
+                    assertThat(each.get()).isTrue();
+                }
+            }
+        }
     }
 
     /** Each Debian system has a package that provides {@code awk}, and none of that name. */
