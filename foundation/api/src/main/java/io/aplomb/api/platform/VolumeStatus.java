@@ -74,6 +74,7 @@ public record VolumeStatus(
      * @param arbiter whether it holds only names and attributes
      * @param pendingHeals the files and directories with changes that another brick lacks
      * @param sizeBytes the size of its file system; 0 if unknown
+     * @param filledBytes what it has received, while it is filled from another copy
      */
     public record BrickStatus(
             int set,
@@ -83,7 +84,21 @@ public record VolumeStatus(
             CopyState state,
             long pendingHeals,
             long sizeBytes,
-            long freeBytes) {}
+            long freeBytes,
+            long filledBytes) {
+        /** Creates the status of a copy that is not being filled. */
+        public BrickStatus(
+                int set,
+                String node,
+                String path,
+                boolean arbiter,
+                CopyState state,
+                long pendingHeals,
+                long sizeBytes,
+                long freeBytes) {
+            this(set, node, path, arbiter, state, pendingHeals, sizeBytes, freeBytes, 0);
+        }
+    }
 
     /** The state of a volume. */
     public enum VolumeState implements StatusValue {

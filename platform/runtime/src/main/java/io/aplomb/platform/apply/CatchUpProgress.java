@@ -2,16 +2,18 @@ package io.aplomb.platform.apply;
 
 import io.aplomb.api.platform.ClusterOverview;
 import io.aplomb.api.platform.PlatformSnapshot;
-import io.aplomb.api.platform.VolumeStatus;
+import io.aplomb.api.platform.VolumeStatus.BrickStatus;
 import io.aplomb.databases.model.MemberProgress;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.volume.HealProgress;
+import java.util.List;
 
 /** The progress with which the databases and the volumes catch up. Not thread-safe. */
 final class CatchUpProgress {
     private final MemberProgress members = new MemberProgress();
     private final HealProgress heals = new HealProgress();
     private long memberAdvances;
+    private long filledBytes;
 
     void observe(PlatformSnapshot snapshot) {
         ClusterOverview cluster = snapshot.cluster();
@@ -19,11 +21,11 @@ final class CatchUpProgress {
             return;
         }
         memberAdvances = members.observe(cluster.databases());
-        long pending =
-                cluster.volumes().stream()
-                        .flatMap(volume -> volume.bricks().stream())
-                        .mapToLong(VolumeStatus.BrickStatus::pendingHeals)
-                        .sum();
+        List<BrickStatus> bricks =
+                cluster.volumes().stream().flatMap(volume -> volume.bricks().stream()).toList();
+        filledBytes =
+                Math.max(filledBytes, bricks.stream().mapToLong(BrickStatus::filledBytes).sum());
+        long pending = bricks.stream().mapToLong(BrickStatus::pendingHeals).sum();
         if (pending > 0) {
             heals.observe(pending, SystemClock.nowMs());
         }
@@ -31,6 +33,6 @@ final class CatchUpProgress {
 
     /** Returns a number that grows with each advance. */
     long position() {
-        return memberAdvances + heals.position();
+        return memberAdvances + filledBytes + heals.position();
     }
 }

@@ -144,7 +144,8 @@ public final class Diagnosis {
                 report.isFilling() ? CopyState.SYNCING : report.state().status(),
                 report.displayedHeals(),
                 report.space().sizeBytes(),
-                report.space().freeBytes());
+                report.space().freeBytes(),
+                report.fill().receivedBytes());
     }
 
     private String files(Function<Heals, List<String>> list) {
