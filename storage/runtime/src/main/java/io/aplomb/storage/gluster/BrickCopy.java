@@ -3,17 +3,13 @@ package io.aplomb.storage.gluster;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.aplomb.host.file.FileTrees;
-import io.aplomb.linux.FileNodes;
 import io.aplomb.storage.gluster.BrickManifest.Entry;
 import io.aplomb.storage.program.RawNames;
 import java.io.DataInput;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -24,9 +20,6 @@ import java.util.UUID;
  * may be able to reach the copy. Not thread-safe.
  */
 public final class BrickCopy {
-    /** More than a GFID, a slash and the longest name. */
-    private static final int NAME_BYTES = 512;
-
     private final BrickFiles files;
     private final DataInput manifest;
     private long entries;
@@ -79,7 +72,7 @@ public final class BrickCopy {
                 Files.delete(file);
                 Files.createLink(file, handle);
             } else {
-                forgetOtherNames(file, gfid, name);
+                BrickFiles.forgetNames(file, gfid, /* own= */ false);
                 Files.createLink(handle, file);
             }
             kept++;
@@ -102,22 +95,6 @@ public final class BrickCopy {
                                     files.root().relativize(file),
                                     found.get().attributes(),
                                     wanted.attributes()));
-        }
-    }
-
-    /**
-     * A file has an attribute for each of its names, with the parent's GFID, a slash and the name.
-     * A heal cannot add a name whose attribute exists. Gluster does not need the attributes.
-     */
-    private static void forgetOtherNames(Path file, UUID parent, byte[] name) throws IOException {
-        byte[] path = BrickFiles.bytes(file);
-        byte[] prefix = (parent + "/").getBytes(StandardCharsets.US_ASCII);
-        byte[] own = ByteBuffer.allocate(prefix.length + name.length).put(prefix).put(name).array();
-        for (String attribute : FileNodes.attributeNames(path)) {
-            if (attribute.startsWith("trusted.gfid2path.")
-                    && !Arrays.equals(own, FileNodes.attribute(path, attribute, NAME_BYTES))) {
-                FileNodes.removeAttribute(path, attribute);
-            }
         }
     }
 

@@ -35,9 +35,15 @@ import java.util.UUID;
  */
 public record BrickFiles(Path root) {
     /** Bounds the directories of one examination, and the names in its request. */
-    private static final int MAX_ENTRIES = 2_000;
+    static final int MAX_ENTRIES = 2_000;
 
     private static final int GFID_BYTES = 16;
+
+    /** Those of the contents, of the attributes, and of the entries. */
+    private static final int COUNTERS_BYTES = 3 * Integer.BYTES;
+
+    /** More than a GFID, a slash and the longest name. */
+    private static final int NAME_BYTES = 512;
 
     /** Has a directory for each pending one, with the names that another brick has missed. */
     private static final String CHANGED_NAMES = ".glusterfs/indices/entry-changes";
@@ -194,24 +200,23 @@ public record BrickFiles(Path root) {
 
     private List<String> changedNames(Path directory) throws IOException {
         List<String> names = new ArrayList<>();
-        Optional<UUID> gfid = gfid(directory.resolve("."));
-        if (gfid.isPresent()) {
-            forEachEntry(
-                    changedNamesOf(gfid.get()),
-                    entry -> names.add(String.valueOf(entry.getFileName())));
-        }
+        forEachChangedName(directory, record -> names.add(String.valueOf(record.getFileName())));
         names.removeIf(name -> !isDecoded(name));
         return names;
+    }
+
+    /** Visits the records of the names in a directory that another brick has missed. */
+    void forEachChangedName(Path directory, EntryVisitor visitor) throws IOException {
+        Optional<UUID> gfid = gfid(directory.resolve("."));
+        if (gfid.isPresent()) {
+            forEachEntry(changedNamesOf(gfid.get()), visitor);
+        }
     }
 
     /** A link in a directory that another brick lacks as a whole has no record of its name. */
     private Optional<BrickRepair.Link> missedLink(String directory, Path file, Set<String> recorded)
             throws IOException {
         String text = String.valueOf(file.getFileName());
-        BrickRepair.Name name =
-                isDecoded(text)
-                        ? new BrickRepair.Name(directory, text)
-                        : BrickRepair.Name.ofBytes(directory, lastName(bytes(file)));
         String target = Files.readSymbolicLink(file).toString();
         Optional<UUID> gfid = gfid(file);
         if (gfid.isEmpty()
@@ -221,7 +226,7 @@ public record BrickFiles(Path root) {
         }
         return Optional.of(
                 new BrickRepair.Link(
-                        name,
+                        BrickRepair.Name.of(directory, file),
                         gfid.get().toString(),
                         target,
                         (int) Files.getAttribute(file, "unix:uid", NOFOLLOW_LINKS),
@@ -229,7 +234,7 @@ public record BrickFiles(Path root) {
     }
 
     /** Returns whether a text has all bytes of the name from which it was made. */
-    private static boolean isDecoded(String name) {
+    static boolean isDecoded(String name) {
         return name.indexOf('\uFFFD') < 0;
     }
 
@@ -278,6 +283,34 @@ public record BrickFiles(Path root) {
         ByteBuffer value = ByteBuffer.allocate(GFID_BYTES);
         value.putLong(gfid.getMostSignificantBits()).putLong(gfid.getLeastSignificantBits());
         FileNodes.setAttribute(bytes(file), GFID, value.array());
+    }
+
+    /** Returns whether an attribute of a directory counts changes of names that a brick lacks. */
+    static boolean awaitsNames(Path directory, String counters) throws IOException {
+        ByteBuffer value =
+                ByteBuffer.wrap(FileNodes.attribute(bytes(directory), counters, COUNTERS_BYTES));
+        return value.remaining() == COUNTERS_BYTES && value.getInt(2 * Integer.BYTES) != 0;
+    }
+
+    /**
+     * A file has an attribute for each of its names, with the parent's GFID, a slash and the name.
+     * A heal cannot add a name whose attribute exists. Gluster does not need the attributes.
+     *
+     * @param own whether to remove the attribute of this name, or those of all others
+     */
+    static void forgetNames(Path file, UUID parent, boolean own) throws IOException {
+        byte[] path = bytes(file);
+        byte[] prefix = (parent + "/").getBytes(UTF_8);
+        byte[] name = lastName(path);
+        byte[] value =
+                ByteBuffer.allocate(prefix.length + name.length).put(prefix).put(name).array();
+        for (String attribute : FileNodes.attributeNames(path)) {
+            if (attribute.startsWith("trusted.gfid2path.")
+                    && Arrays.equals(value, FileNodes.attribute(path, attribute, NAME_BYTES))
+                            == own) {
+                FileNodes.removeAttribute(path, attribute);
+            }
+        }
     }
 
     /** Returns the bytes of a path, without the final slash with which a link is followed. */

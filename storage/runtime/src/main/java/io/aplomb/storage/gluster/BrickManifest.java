@@ -7,8 +7,6 @@ import io.aplomb.linux.FileNodes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,9 +31,6 @@ import java.util.UUID;
 public final class BrickManifest {
     /** Each level takes descriptors and stack. No path with more levels is practical. */
     private static final int MAX_DEPTH = 500;
-
-    /** The numbers of missed changes of the contents, the attributes and the entries. */
-    private static final int COUNTERS_BYTES = 3 * Integer.BYTES;
 
     private static final int TYPE_BITS = 0170000;
     private static final int DIRECTORY = 0040000;
@@ -122,9 +117,7 @@ public final class BrickManifest {
     }
 
     private boolean awaitsNames(PinnedFile directory) throws IOException {
-        byte[] path = (directory.path() + "/.").getBytes(StandardCharsets.US_ASCII);
-        ByteBuffer value = ByteBuffer.wrap(FileNodes.attribute(path, counters, COUNTERS_BYTES));
-        return value.remaining() == COUNTERS_BYTES && value.getInt(2 * Integer.BYTES) != 0;
+        return BrickFiles.awaitsNames(directory.path().resolve("."), counters);
     }
 
     /** Fails if the answer is unknown, since a wrong one would lose a file. */

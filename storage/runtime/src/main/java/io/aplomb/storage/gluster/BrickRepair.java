@@ -48,8 +48,26 @@ public final class BrickRepair {
      * slash, followed by its bytes in hexadecimal.
      */
     public record Name(String directory, String name) {
-        static Name ofBytes(String directory, byte[] name) {
-            return new Name(directory, "/" + HexFormat.of().formatHex(name));
+        /** Takes the last name of a file. */
+        static Name of(String directory, Path file) {
+            String text = String.valueOf(file.getFileName());
+            byte[] bytes = BrickFiles.lastName(BrickFiles.bytes(file));
+            return new Name(
+                    directory,
+                    BrickFiles.isDecoded(text) ? text : "/" + HexFormat.of().formatHex(bytes));
+        }
+
+        /** Returns the entry, given the place of its directory. */
+        Path in(Path place) throws IOException {
+            byte[] bytes =
+                    name.matches("/(\\p{XDigit}{2})+")
+                            ? HexFormat.of().parseHex(name.substring(1))
+                            : name.getBytes(UTF_8);
+            String text = new String(bytes, UTF_8);
+            if (text.contains("/") || Set.of("", ".", "..").contains(text)) {
+                throw new IOException("'%s' is not the name of a file".formatted(text));
+            }
+            return RawNames.resolve(place, bytes);
         }
     }
 
@@ -83,7 +101,7 @@ public final class BrickRepair {
             throws IOException, InterruptedException {
         BrickRepair repair = new BrickRepair(files);
         for (Name each : request.deleted()) {
-            files.inDirectory(each.directory(), directory -> repair.delete(entry(directory, each)));
+            files.inDirectory(each.directory(), directory -> repair.delete(each.in(directory)));
         }
         Set<UUID> unlinked = new HashSet<>();
         repair.forEachUnlinked(request.directories(), (_, _, gfid) -> unlinked.add(gfid));
@@ -103,22 +121,10 @@ public final class BrickRepair {
             for (Link each : request.links()) {
                 files.inDirectory(
                         each.name().directory(),
-                        directory -> repair.create(entry(directory, each.name()), each));
+                        directory -> repair.create(each.name().in(directory), each));
             }
         }
         return repair.repaired;
-    }
-
-    private static Path entry(Path directory, Name name) throws IOException {
-        byte[] bytes =
-                name.name().matches("/(\\p{XDigit}{2})+")
-                        ? HexFormat.of().parseHex(name.name().substring(1))
-                        : name.name().getBytes(UTF_8);
-        String text = new String(bytes, UTF_8);
-        if (text.contains("/") || Set.of("", ".", "..").contains(text)) {
-            throw new IOException("'%s' is not the name of a file".formatted(text));
-        }
-        return RawNames.resolve(directory, bytes);
     }
 
     private void delete(Path entry) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -141,6 +142,25 @@ class BrickRepairTest {
         assertThat(repair("/d")).isOne();
         assertThat(sh("readlink sink/d/caf* $(handle 11); ls sink/d | wc -l").lines())
                 .containsExactly("x", "x", "1");
+    }
+
+    @Test
+    void outdatedName_isRemoved_withTheHandleOfItsLastName() throws Exception {
+        sh(
+                """
+                mkdir -p sink/.glusterfs/11/00 sink/d/tree/sub; gfid 22 sink/d/tree
+                echo old >sink/d/first; gfid 11 sink/d/first; ln sink/d/first sink/d/second; ln sink/d/first $(handle 11)
+                """);
+        BrickNames names = new BrickNames(brick("sink"));
+        UUID file = new UUID(0x11L << 56, 0);
+        UUID tree = new UUID(0x22L << 56, 0);
+
+        assertThat(names.remove(new BrickRepair.Name("/d", "first"), tree)).isFalse();
+        assertThat(names.remove(new BrickRepair.Name("/d", "tree"), tree)).isFalse();
+        assertThat(names.remove(new BrickRepair.Name("/d", "first"), file)).isTrue();
+        assertThat(sh("cat $(handle 11)")).startsWith("old");
+        assertThat(names.remove(new BrickRepair.Name("/d", "second"), file)).isTrue();
+        assertThat(sh("ls sink/d; ls sink/.glusterfs/11/00").lines()).containsExactly("tree");
     }
 
     @Test

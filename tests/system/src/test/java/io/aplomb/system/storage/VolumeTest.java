@@ -35,6 +35,7 @@ class VolumeTest {
                     .contains(UnprivilegedUser.SECRET);
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
             filesThatABrickHasLostAreRestored(lab);
+            namesThatWereReplacedAfterAnInterruptedChangeAreHealed(lab);
             changedFileIsReadOnTheOtherMachine(lab);
             appendsOfTwoMachinesAreNotMixed(lab);
             FileChecker files = lab.startWriters();
@@ -111,6 +112,27 @@ class VolumeTest {
                                             .formatted(BRICK)))
                     .isEqualTo("one\ntwo\nthree\n");
         }
+    }
+
+    /** A brick that is lost during a change of a directory keeps that marked as dirty. */
+    private static void namesThatWereReplacedAfterAnInterruptedChangeAreHealed(VolumeLab lab)
+            throws Exception {
+        lab.sh(
+                "fs1",
+                "mkdir %1$s/names; cd %1$s/names; echo old >file; ln file other; ln -s file link"
+                        .formatted(MOUNT));
+        lab.sh("fs2", "setfattr -n trusted.afr.dirty -v 0x%024x %s/names".formatted(1, BRICK));
+        lab.signalBrick("fs2", "files", "STOP");
+        lab.sh(
+                "fs1",
+                "cd %s/names; for name in file link; do echo $name >new; mv new $name; done"
+                        .formatted(MOUNT));
+        lab.signalBrick("fs2", "files", "CONT");
+
+        lab.volume("heal files");
+        assertThat(lab.sh("fs2", "cd %s/names; cat file link other".formatted(BRICK)))
+                .isEqualTo("file\nlink\nold\n");
+        assertThat(lab.daemonLogs()).contains("removed the outdated entry link of /names");
     }
 
     private static void changedFileIsReadOnTheOtherMachine(VolumeLab lab) throws Exception {

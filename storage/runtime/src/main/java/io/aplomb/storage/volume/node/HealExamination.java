@@ -2,12 +2,14 @@ package io.aplomb.storage.volume.node;
 
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.BrickNames;
 import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.volume.Brick;
 import io.aplomb.storage.volume.BrickWatch;
 import io.aplomb.storage.volume.Conflict;
 import io.aplomb.storage.volume.GlusterReply.HealEntry;
+import io.aplomb.storage.volume.NameVote;
 import io.aplomb.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,8 +62,11 @@ record HealExamination(Volume volume, Brick brick, ServerClient peers) {
             boolean growing = watch.takeDifferences(differences(files, directories));
             if (copying || growing) {
                 watch.advanced(SystemClock.nowMs());
-            } else if (split.isEmpty() && !directories.isEmpty()) {
-                repair(files.missedChanges(directories));
+            } else if (!directories.isEmpty()) {
+                elect(new BrickNames(files).recorded(directories));
+                if (split.isEmpty()) {
+                    repair(files.missedChanges(directories));
+                }
             }
             return new Findings(
                     watch.takeSplit(split, volume.report(brick).heals().splitFiles()),
@@ -96,6 +101,16 @@ record HealExamination(Volume volume, Brick brick, ServerClient peers) {
             }
         }
         return differences;
+    }
+
+    private void elect(List<BrickRepair.Name> names) throws InterruptedException {
+        if (NameVote.appliesTo(volume.definition()) && !names.isEmpty()) {
+            try {
+                new NameElection(volume, volume.definition().setOf(brick), peers).run(names);
+            } catch (IOException failed) {
+                LOG.debug("cannot compare the names of {}: {}", brick.name(), failed.getMessage());
+            }
+        }
     }
 
     /** A repair fails for as long as the disk is full, which the status reports. */

@@ -7,6 +7,7 @@ import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operation.Empty;
 import io.aplomb.host.rpc.Transport;
 import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.BrickNames;
 import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.FileCopy;
 import io.aplomb.storage.gluster.Gluster;
@@ -79,6 +80,10 @@ public record ServerClient(Transport transport) {
             new Operation<>("volumes.count-names", BrickDirectories.class, NameCounts.class);
     static final Operation<Repair, Integer> REPAIR =
             new Operation<>("volumes.repair", Repair.class, Integer.class);
+    static final Operation<NamesInBrick, BrickNames.Sighting[]> SIGHT_NAMES =
+            new Operation<>("volumes.sight-names", NamesInBrick.class, BrickNames.Sighting[].class);
+    static final Operation<WrongEntry, Boolean> REMOVE_NAME =
+            new Operation<>("volumes.remove-name", WrongEntry.class, Boolean.class);
     static final Operation<Empty, TlsFailure> TLS_FAILURE =
             new Operation<>("volumes.tls-failure", Empty.class, TlsFailure.class);
 
@@ -101,6 +106,10 @@ public record ServerClient(Transport transport) {
     record NameCounts(Map<String, Long> byDirectory) {}
 
     record Repair(BrickName brick, BrickRepair.Request request) {}
+
+    record NamesInBrick(BrickName brick, List<BrickRepair.Name> names) {}
+
+    record WrongEntry(BrickName brick, BrickRepair.Name name, String gfid) {}
 
     record TlsFailure(Optional<String> description) {}
 
@@ -249,6 +258,20 @@ public record ServerClient(Transport transport) {
                         volume.node(brick),
                         REPAIR,
                         new Repair(new BrickName(volume, brick), request));
+    }
+
+    /** Implements {@link BrickNames#sight} on a brick. */
+    List<BrickNames.Sighting> sightNames(Volume volume, Brick brick, List<BrickRepair.Name> names)
+            throws IOException {
+        NamesInBrick request = new NamesInBrick(new BrickName(volume, brick), names);
+        return List.of(named().call(volume.node(brick), SIGHT_NAMES, request));
+    }
+
+    /** Implements {@link BrickNames#remove} on a brick. */
+    boolean removeName(Volume volume, Brick brick, BrickRepair.Name name, String gfid)
+            throws IOException {
+        WrongEntry request = new WrongEntry(new BrickName(volume, brick), name, gfid);
+        return named().call(volume.node(brick), REMOVE_NAME, request);
     }
 
     /** Describes a recent failure of TLS in a node's glusterd; nothing if it does not answer. */

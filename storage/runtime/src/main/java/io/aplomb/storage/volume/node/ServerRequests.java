@@ -7,6 +7,7 @@ import io.aplomb.host.rpc.CallFailedException;
 import io.aplomb.host.rpc.Operations;
 import io.aplomb.host.time.Loop;
 import io.aplomb.storage.gluster.BrickFiles;
+import io.aplomb.storage.gluster.BrickNames;
 import io.aplomb.storage.gluster.BrickRepair;
 import io.aplomb.storage.gluster.BrickStaging;
 import io.aplomb.storage.gluster.DurableNames;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -154,6 +156,15 @@ record ServerRequests(
                 .on(
                         ServerClient.REPAIR,
                         repair -> BrickRepair.run(files(repair.brick()), repair.request()))
+                .on(
+                        ServerClient.SIGHT_NAMES,
+                        it ->
+                                names(it.brick())
+                                        .sight(it.names())
+                                        .toArray(BrickNames.Sighting[]::new))
+                .on(
+                        ServerClient.REMOVE_NAME,
+                        it -> names(it.brick()).remove(it.name(), UUID.fromString(it.gfid())))
                 .on(ServerClient.COMPARE, this::compare)
                 .onVoid(
                         ServerClient.FILL,
@@ -162,6 +173,10 @@ record ServerRequests(
                         ServerClient.SIZES,
                         it -> new ServerClient.Sizes(files(it.brick()).sizes(it.paths())))
                 .on(ServerClient.LOOK_UP, it -> MountPoint.lookUp(it.volume(), it.paths()));
+    }
+
+    private BrickNames names(ServerClient.BrickName brick) throws IOException {
+        return new BrickNames(files(brick));
     }
 
     private int compare(ServerClient.BrickName name) throws IOException, InterruptedException {
