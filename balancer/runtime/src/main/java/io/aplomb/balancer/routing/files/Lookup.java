@@ -4,7 +4,9 @@ import io.aplomb.linux.FileCalls;
 import io.aplomb.linux.SystemCallException;
 import io.aplomb.linux.SystemError;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +38,37 @@ public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file,
     /** Whether all files that were opened below a root were local. */
     private static final Map<String, Boolean> LOCAL_ROOTS = new ConcurrentHashMap<>();
 
+    /**
+     * Remote directories that leave their root local, as a link to the uploads does. They have no
+     * final slash.
+     */
+    private static final Set<String> REMOTE_DIRECTORIES = new CopyOnWriteArraySet<>();
+
+    private static final int MAX_REMOTE_DIRECTORIES = 32;
+
     private static final Map<Long, Storage> LOCAL_DEVICES = new ConcurrentHashMap<>();
+
+    /** Returns false also for a root below which nothing has been opened yet. */
+    static boolean isRemote(String root, String path) {
+        return !LOCAL_ROOTS.getOrDefault(root, true) || isInRemoteDirectory(path);
+    }
+
+    private static boolean isInRemoteDirectory(String path) {
+        for (String each : REMOTE_DIRECTORIES) {
+            if (path.startsWith(each)
+                    && (path.length() == each.length() || path.charAt(each.length()) == '/')) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /**
      * Opens a path if that needs no I/O: its root is known to be local, and the kernel has cached
      * the path or its absence. Otherwise returns null.
      */
     static @Nullable Lookup cached(String root, String path) {
-        if (!LOCAL_ROOTS.getOrDefault(root, false)) {
+        if (!LOCAL_ROOTS.getOrDefault(root, false) || isInRemoteDirectory(path)) {
             return null;
         }
         FileCalls calls = FileThreads.calls();
@@ -83,7 +108,15 @@ public record Lookup(FileCalls.@Nullable Status status, @Nullable OpenFile file,
         } else {
             LOCAL_DEVICES.put(status.device(), storage);
         }
-        LOCAL_ROOTS.merge(root, storage != Storage.REMOTE, Boolean::logicalAnd);
+        if (storage == Storage.REMOTE
+                && status.isDirectory()
+                && REMOTE_DIRECTORIES.size() < MAX_REMOTE_DIRECTORIES
+                && !isInRemoteDirectory(path)) {
+            REMOTE_DIRECTORIES.add(path.replaceFirst("/+\\z", ""));
+        }
+        if (!isInRemoteDirectory(path)) {
+            LOCAL_ROOTS.merge(root, storage != Storage.REMOTE, Boolean::logicalAnd);
+        }
         return opened(descriptor, status, storage);
     }
 

@@ -3,6 +3,7 @@ package io.aplomb.balancer.routing.rules;
 import io.aplomb.balancer.expr.facts.VariableName;
 import io.aplomb.balancer.htaccess.Decision;
 import io.aplomb.balancer.htaccess.DirectoryWalk;
+import io.aplomb.balancer.htaccess.FileTree;
 import io.aplomb.balancer.htaccess.Request;
 import io.aplomb.balancer.model.SiteAction;
 import io.aplomb.balancer.routing.files.SiteFiles;
@@ -11,6 +12,7 @@ import io.aplomb.http.HttpHead;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The action that applies the {@code .htaccess} files to a request. */
 final class HtaccessCheck {
@@ -27,10 +29,15 @@ final class HtaccessCheck {
                 file.startsWith(root + "/")
                         ? root
                         : request.render(action.directory()).replaceFirst("/\\z", "");
-        return request.<Decision>await(
-                () ->
-                        DirectoryWalk.decide(
-                                facts, new SiteFiles(), root, top, file.substring(top.length())),
+        Function<FileTree, Decision> walk =
+                files ->
+                        DirectoryWalk.decide(facts, files, root, top, file.substring(top.length()));
+        Decision immediate = SiteFiles.withoutWaiting(top, walk);
+        if (immediate != null) {
+            return carryOut(immediate, request);
+        }
+        return request.await(
+                () -> walk.apply(new SiteFiles(top)),
                 new Decision.Refuse(503, "too many files are being looked up"),
                 decision -> carryOut(decision, request));
     }
