@@ -36,6 +36,7 @@ record RebuildCommand(DaemonCluster cluster, PrintStream out) {
                         "%s has no node named '%s'; write the names and addresses of the new machines in it, and repeat the command"
                                 .formatted(PlatformSpec.file(command), cluster.self()));
             }
+            source = source.on(cluster, site);
             new Applier(
                             cluster,
                             source,
