@@ -14,6 +14,7 @@ final class CatchUpProgress {
     private final HealProgress heals = new HealProgress();
     private long memberAdvances;
     private long filledBytes;
+    private long fillingAdvances;
 
     void observe(PlatformSnapshot snapshot) {
         ClusterOverview cluster = snapshot.cluster();
@@ -23,8 +24,10 @@ final class CatchUpProgress {
         memberAdvances = members.observe(cluster.databases());
         List<BrickStatus> bricks =
                 cluster.volumes().stream().flatMap(volume -> volume.bricks().stream()).toList();
-        filledBytes =
-                Math.max(filledBytes, bricks.stream().mapToLong(BrickStatus::filledBytes).sum());
+        // After a restart of its daemon, a filling counts from 0 again.
+        long filled = bricks.stream().mapToLong(BrickStatus::filledBytes).sum();
+        fillingAdvances += filled > filledBytes ? 1 : 0;
+        filledBytes = filled;
         long pending = bricks.stream().mapToLong(BrickStatus::pendingHeals).sum();
         if (pending > 0) {
             heals.observe(pending, SystemClock.nowMs());
@@ -33,6 +36,6 @@ final class CatchUpProgress {
 
     /** Returns a number that grows with each advance. */
     long position() {
-        return memberAdvances + filledBytes + heals.position();
+        return memberAdvances + fillingAdvances + heals.position();
     }
 }

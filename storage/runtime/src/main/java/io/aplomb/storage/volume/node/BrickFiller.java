@@ -56,6 +56,10 @@ final class BrickFiller {
     private volatile Optional<String> obstacle = Optional.empty();
 
     private final AtomicLong receivedBytes = new AtomicLong();
+
+    /** What had been received when the present attempt began. */
+    private volatile long earlierBytes;
+
     private final AtomicInteger failures = new AtomicInteger();
 
     // The following fields are guarded by this.
@@ -74,7 +78,9 @@ final class BrickFiller {
         boolean active = staging.exists();
         BrickReport report = local.examine();
         if (active || (!report.isOnline() && staging.exists())) {
-            long bytes = receivedBytes.accumulateAndGet(transfer.receivedBytes(), Math::max);
+            long bytes =
+                    receivedBytes.accumulateAndGet(
+                            earlierBytes + transfer.receivedBytes(), Math::max);
             return report.with(new Fill(true, bytes));
         }
         return report;
@@ -105,6 +111,7 @@ final class BrickFiller {
             throw new IOException("the process of the brick does not end");
         }
         staging.takeOriginal();
+        earlierBytes = 0;
         receivedBytes.set(0);
         failures.set(0);
         harm = Optional.empty();
@@ -226,6 +233,7 @@ final class BrickFiller {
             return;
         }
         LOG.info("{}: filling {} from {}", local.volume(), staging.brick(), volume.node(from));
+        earlierBytes = receivedBytes.get();
         source = from;
         long entries = transfer.receive(volume, from, staging);
         source = null;
