@@ -11,11 +11,13 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /** The part of a brick on this machine in a {@link NameVote}. Thread-safe. */
 public record BrickNames(BrickFiles files) {
@@ -49,18 +51,16 @@ public record BrickNames(BrickFiles files) {
 
     /** Returns one sighting for each name. */
     public List<Sighting> sight(List<Name> names) throws IOException {
-        List<Sighting> found = new ArrayList<>();
-        for (Name name : names) {
-            AtomicReference<Sighting> sighting =
-                    new AtomicReference<>(
-                            new Sighting(Optional.empty(), Optional.empty(), List.of()));
-            files.inDirectory(name.directory(), directory -> sighting.set(sight(directory, name)));
-            found.add(sighting.get());
+        Map<Name, Sighting> found = new HashMap<>();
+        for (var each : names.stream().collect(Collectors.groupingBy(Name::directory)).entrySet()) {
+            files.inDirectory(each.getKey(), directory -> sight(directory, each.getValue(), found));
         }
-        return found;
+        Sighting nothing = new Sighting(Optional.empty(), Optional.empty(), List.of());
+        return names.stream().map(name -> found.getOrDefault(name, nothing)).toList();
     }
 
-    private static Sighting sight(Path directory, Name name) throws IOException {
+    private static void sight(Path directory, List<Name> names, Map<Name, Sighting> found)
+            throws IOException {
         Path self = directory.resolve(".");
         List<String> missed = new ArrayList<>();
         for (String attribute : FileNodes.attributeNames(BrickFiles.bytes(self))) {
@@ -68,41 +68,51 @@ public record BrickNames(BrickFiles files) {
                 missed.add(attribute);
             }
         }
-        return new Sighting(
-                BrickFiles.gfid(self).map(UUID::toString),
-                BrickFiles.gfid(name.in(directory)).map(UUID::toString),
-                missed);
+        Optional<String> own = BrickFiles.gfid(self).map(UUID::toString);
+        for (Name name : names) {
+            Optional<String> file = BrickFiles.gfid(name.in(directory)).map(UUID::toString);
+            found.put(name, new Sighting(own, file, missed));
+        }
+    }
+
+    /** Returns whether this brick has a file or directory, under any name. */
+    public boolean has(UUID gfid) {
+        return Files.exists(files.handle(gfid), NOFOLLOW_LINKS);
     }
 
     /**
-     * Removes a name if it still has a GFID, so that Gluster's heal can bring the right file. The
-     * handle goes with the last name. A directory with entries stays.
+     * Removes a name if it still has a GFID, so that Gluster's heal can bring the right file. A
+     * directory with entries stays.
      *
+     * @param inUse whether the volume has the file under another name. This brick may have its
+     *     newest contents, so the handle stays, to which the heal links that name.
      * @return whether the name was removed
      */
-    public boolean remove(Name name, UUID gfid) throws IOException {
+    public boolean remove(Name name, UUID gfid, boolean inUse) throws IOException {
         AtomicBoolean removed = new AtomicBoolean();
         files.inDirectory(
-                name.directory(), directory -> removed.set(remove(directory, name, gfid)));
+                name.directory(), directory -> removed.set(remove(directory, name, gfid, inUse)));
         return removed.get();
     }
 
-    private boolean remove(Path directory, Name name, UUID gfid) throws IOException {
+    private boolean remove(Path directory, Name name, UUID gfid, boolean inUse) throws IOException {
         Path entry = name.in(directory);
         Optional<UUID> parent = BrickFiles.gfid(directory.resolve("."));
         if (parent.isEmpty() || !BrickFiles.gfid(entry).equals(Optional.of(gfid))) {
             return false;
         }
-        boolean hasOtherName =
+        boolean keepsHandle =
                 !FileTrees.isDirectory(entry)
-                        && (int) Files.getAttribute(entry, "unix:nlink", NOFOLLOW_LINKS) > 2;
+                        && (inUse
+                                || (int) Files.getAttribute(entry, "unix:nlink", NOFOLLOW_LINKS)
+                                        > 2);
         BrickFiles.forgetNames(entry, parent.get(), /* own= */ true);
         try {
             Files.deleteIfExists(entry);
         } catch (DirectoryNotEmptyException _) {
             return false;
         }
-        if (!hasOtherName) {
+        if (!keepsHandle) {
             Files.deleteIfExists(files.handle(gfid));
         }
         return true;

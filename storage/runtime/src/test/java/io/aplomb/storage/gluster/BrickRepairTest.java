@@ -155,12 +155,23 @@ class BrickRepairTest {
         UUID file = new UUID(0x11L << 56, 0);
         UUID tree = new UUID(0x22L << 56, 0);
 
-        assertThat(names.remove(new BrickRepair.Name("/d", "first"), tree)).isFalse();
-        assertThat(names.remove(new BrickRepair.Name("/d", "tree"), tree)).isFalse();
-        assertThat(names.remove(new BrickRepair.Name("/d", "first"), file)).isTrue();
+        assertThat(names.remove(new BrickRepair.Name("/d", "first"), tree, false)).isFalse();
+        assertThat(names.remove(new BrickRepair.Name("/d", "tree"), tree, false)).isFalse();
+        assertThat(names.remove(new BrickRepair.Name("/d", "first"), file, false)).isTrue();
         assertThat(sh("cat $(handle 11)")).startsWith("old");
-        assertThat(names.remove(new BrickRepair.Name("/d", "second"), file)).isTrue();
+        assertThat(names.remove(new BrickRepair.Name("/d", "second"), file, false)).isTrue();
         assertThat(sh("ls sink/d; ls sink/.glusterfs/11/00").lines()).containsExactly("tree");
+    }
+
+    @Test
+    void outdatedName_ofAFileThatWasRenamed_leavesItsContents() throws Exception {
+        sh(
+                "mkdir -p sink/.glusterfs/11/00; echo newest >sink/d/log; gfid 11 sink/d/log; ln sink/d/log $(handle 11)");
+        BrickNames names = new BrickNames(brick("sink"));
+
+        assertThat(names.remove(new BrickRepair.Name("/d", "log"), new UUID(0x11L << 56, 0), true))
+                .isTrue();
+        assertThat(sh("ls sink/d; cat $(handle 11)").lines()).containsExactly("newest");
     }
 
     @Test

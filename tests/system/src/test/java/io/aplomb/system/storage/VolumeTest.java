@@ -119,13 +119,13 @@ class VolumeTest {
             throws Exception {
         lab.sh(
                 "fs1",
-                "mkdir %1$s/names; cd %1$s/names; echo old >file; ln file other; ln -s file link"
+                "mkdir %1$s/names; cd %1$s/names; echo old >file; echo older >other; ln -s file link"
                         .formatted(MOUNT));
         lab.sh("fs2", "setfattr -n trusted.afr.dirty -v 0x%024x %s/names".formatted(1, BRICK));
         lab.signalBrick("fs2", "files", "STOP");
         lab.sh(
                 "fs1",
-                "cd %s/names; for name in file link; do echo $name >new; mv new $name; done"
+                "cd %s/names; mv file other; for name in file link; do echo $name >new; mv new $name; done"
                         .formatted(MOUNT));
         lab.signalBrick("fs2", "files", "CONT");
 

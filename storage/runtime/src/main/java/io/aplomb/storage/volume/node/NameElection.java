@@ -36,13 +36,18 @@ record NameElection(Volume volume, List<Brick> set, ServerClient peers) {
     }
 
     private void removeLosers(Name name, List<Ballot> ballots) throws IOException {
-        for (Ballot loser : NameVote.losers(ballots)) {
-            if (peers.removeName(volume, loser.brick(), name, loser.gfid().orElseThrow())) {
+        List<Ballot> losers = NameVote.losers(ballots);
+        for (Ballot loser : losers) {
+            String gfid = loser.gfid().orElseThrow();
+            boolean inUse = false;
+            for (Ballot other : ballots) {
+                inUse |= !losers.contains(other) && peers.hasFile(volume, other.brick(), gfid);
+            }
+            if (peers.removeName(volume, loser.brick(), name, gfid, inUse)) {
                 LOG.info(
-                        "{}: removed the outdated entry {} of {} from the brick {}",
+                        "{}: removed the outdated entry {} from the brick {}",
                         volume.name(),
-                        name.name(),
-                        name.directory(),
+                        (name.name() + " of " + name.directory()).replaceAll("\\p{Cntrl}", "?"),
                         loser.brick().name());
             }
         }

@@ -82,6 +82,8 @@ public record ServerClient(Transport transport) {
             new Operation<>("volumes.repair", Repair.class, Integer.class);
     static final Operation<NamesInBrick, BrickNames.Sighting[]> SIGHT_NAMES =
             new Operation<>("volumes.sight-names", NamesInBrick.class, BrickNames.Sighting[].class);
+    static final Operation<BrickGfid, Boolean> HAS_FILE =
+            new Operation<>("volumes.has-file", BrickGfid.class, Boolean.class);
     static final Operation<WrongEntry, Boolean> REMOVE_NAME =
             new Operation<>("volumes.remove-name", WrongEntry.class, Boolean.class);
     static final Operation<Empty, TlsFailure> TLS_FAILURE =
@@ -109,7 +111,9 @@ public record ServerClient(Transport transport) {
 
     record NamesInBrick(BrickName brick, List<BrickRepair.Name> names) {}
 
-    record WrongEntry(BrickName brick, BrickRepair.Name name, String gfid) {}
+    record BrickGfid(BrickName brick, String gfid) {}
+
+    record WrongEntry(BrickName brick, BrickRepair.Name name, String gfid, boolean inUse) {}
 
     record TlsFailure(Optional<String> description) {}
 
@@ -267,10 +271,19 @@ public record ServerClient(Transport transport) {
         return List.of(named().call(volume.node(brick), SIGHT_NAMES, request));
     }
 
+    /** Implements {@link BrickNames#has} on a brick. */
+    boolean hasFile(Volume volume, Brick brick, String gfid) throws IOException {
+        return named().call(
+                        volume.node(brick),
+                        HAS_FILE,
+                        new BrickGfid(new BrickName(volume, brick), gfid));
+    }
+
     /** Implements {@link BrickNames#remove} on a brick. */
-    boolean removeName(Volume volume, Brick brick, BrickRepair.Name name, String gfid)
+    boolean removeName(
+            Volume volume, Brick brick, BrickRepair.Name name, String gfid, boolean inUse)
             throws IOException {
-        WrongEntry request = new WrongEntry(new BrickName(volume, brick), name, gfid);
+        WrongEntry request = new WrongEntry(new BrickName(volume, brick), name, gfid, inUse);
         return named().call(volume.node(brick), REMOVE_NAME, request);
     }
 

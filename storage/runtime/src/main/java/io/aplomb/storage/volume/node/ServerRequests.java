@@ -164,7 +164,10 @@ record ServerRequests(
                                         .toArray(BrickNames.Sighting[]::new))
                 .on(
                         ServerClient.REMOVE_NAME,
-                        it -> names(it.brick()).remove(it.name(), UUID.fromString(it.gfid())))
+                        it ->
+                                names(it.brick())
+                                        .remove(it.name(), UUID.fromString(it.gfid()), it.inUse()))
+                .on(ServerClient.HAS_FILE, it -> names(it.brick()).has(UUID.fromString(it.gfid())))
                 .on(ServerClient.COMPARE, this::compare)
                 .onVoid(
                         ServerClient.FILL,
