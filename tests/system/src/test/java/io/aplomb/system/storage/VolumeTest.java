@@ -35,7 +35,10 @@ class VolumeTest {
                     .contains(UnprivilegedUser.SECRET);
             fullBrickRaisesAnAlertAndHealsAfterwards(lab);
             filesThatABrickHasLostAreRestored(lab);
-            namesThatWereReplacedAfterAnInterruptedChangeAreHealed(lab);
+            lab.sh(
+                    "fs1",
+                    "mkdir %1$s/names; cd %1$s/names; echo old >file; echo older >other; ln -s file link"
+                            .formatted(MOUNT));
             changedFileIsReadOnTheOtherMachine(lab);
             appendsOfTwoMachinesAreNotMixed(lab);
             FileChecker files = lab.startWriters();
@@ -45,6 +48,7 @@ class VolumeTest {
             standbyProtectsTheMountPointAndTheLastCopy(lab);
             lab.awaitAlert("files", "a brick is online again");
             lab.awaitHealthy();
+            replacedNamesAreHealed(lab);
             files.close();
             lab.awaitFiles("fs2", BRICK);
 
@@ -115,21 +119,15 @@ class VolumeTest {
     }
 
     /** A brick that is lost during a change of a directory keeps that marked as dirty. */
-    private static void namesThatWereReplacedAfterAnInterruptedChangeAreHealed(VolumeLab lab)
-            throws Exception {
-        lab.sh(
-                "fs1",
-                "mkdir %1$s/names; cd %1$s/names; echo old >file; echo older >other; ln -s file link"
-                        .formatted(MOUNT));
+    private static void replaceNamesAfterAnInterruptedChange(VolumeLab lab) throws Exception {
         lab.sh("fs2", "setfattr -n trusted.afr.dirty -v 0x%024x %s/names".formatted(1, BRICK));
-        lab.signalBrick("fs2", "files", "STOP");
         lab.sh(
                 "fs1",
                 "cd %s/names; mv file other; for name in file link; do echo $name >new; mv new $name; done"
                         .formatted(MOUNT));
-        lab.signalBrick("fs2", "files", "CONT");
+    }
 
-        lab.volume("heal files");
+    private static void replacedNamesAreHealed(VolumeLab lab) throws Exception {
         assertThat(lab.sh("fs2", "cd %s/names; cat file link other".formatted(BRICK)))
                 .isEqualTo("file\nlink\nold\n");
         assertThat(lab.daemonLogs()).contains("removed the outdated entry link of /names");
@@ -205,6 +203,7 @@ class VolumeTest {
         lab.signalBrick("fs2", "files", "KILL");
         lab.awaitAlert("files", "a brick is down");
         lab.awaitWrite("fs1");
+        replaceNamesAfterAnInterruptedChange(lab);
         for (String command :
                 List.of(
                         "pcs node standby fs1",

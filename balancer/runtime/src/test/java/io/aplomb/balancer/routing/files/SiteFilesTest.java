@@ -45,7 +45,7 @@ class SiteFilesTest {
     void withoutWaiting_linkToARemoteDirectory_concernsOnlyThePathsBelowIt(@TempDir Path directory)
             throws Exception {
         String root = directory.toString();
-        Files.createSymbolicLink(directory.resolve("uploads"), Path.of("/proc"));
+        Path link = Files.createSymbolicLink(directory.resolve("uploads"), Path.of("/proc"));
         Files.writeString(directory.resolve("uploads.txt"), "text");
         SiteFiles files = new SiteFiles(root);
         Function<FileTree, FileTree.Kind> local = tree -> tree.kind(root + "/uploads.txt");
@@ -56,5 +56,6 @@ class SiteFilesTest {
         assertThat(files.kind(root + "/uploads/sys")).isEqualTo(FileTree.Kind.DIRECTORY);
         assertThat(Lookup.isRemote(root, root + "/uploads/sys")).isTrue();
         assertThat(SiteFiles.withoutWaiting(root, local)).isEqualTo(FileTree.Kind.FILE);
+        Files.delete(link);
     }
 }
