@@ -10,9 +10,10 @@ import java.util.stream.Collectors;
  *
  * <p>If a brick is lost during a change of a directory, Gluster merges the copies of that directory
  * instead of following its records. The merge cannot choose, so the heal never ends, and clients
- * may get an I/O error for the name. Two bricks have each acknowledged change, and record that the
- * third has missed it. A copy that has missed nothing therefore has the right file. Two such copies
- * differ only by a change that the client has not seen succeed, and the third brick decides.
+ * may get an I/O error for the name. An acknowledged change is on at least two bricks, which record
+ * it if the third has missed it. A copy that has missed nothing therefore has the right file. Two
+ * such copies differ only by a change that the client has not seen succeed, and the third brick
+ * decides.
  */
 public final class NameVote {
     /**

@@ -26,7 +26,8 @@ public record BrickNames(BrickFiles files) {
      *
      * @param directory the GFID of the name's directory, if the brick has that
      * @param file the GFID of the entry
-     * @param missed the attributes of the bricks that have missed a change of the directory
+     * @param missed for each brick that has missed a change of the directory, the name of the
+     *     extended attribute that records this
      */
     public record Sighting(
             Optional<String> directory, Optional<String> file, List<String> missed) {}

@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
 record NameElection(Volume volume, List<Brick> set, ServerClient peers) {
     private static final Logger LOG = LoggerFactory.getLogger(NameElection.class);
 
-    /** The bricks also differ while a client's change is on its way, so each vote is repeated. */
+    /**
+     * The bricks also differ while a client's change is on its way, and no event marks its end. A
+     * vote therefore counts only if it has the same ballots after this time.
+     */
     private static final long SETTLE_MS = 2_000;
 
     void run(List<Name> names) throws IOException, InterruptedException {
