@@ -1,5 +1,7 @@
 package io.aplomb.storage.volume.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import io.aplomb.api.platform.VolumeProblem;
 import io.aplomb.base.Suggestions;
 import io.aplomb.base.TextTable;
@@ -23,12 +25,15 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The subcommands {@code heal} and {@code resolve}. */
 final class HealCommands {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     static final Duration HEAL_LIMIT = Duration.ofDays(7);
+    private static final Duration BRICK_PAUSE = Duration.ofMillis(100);
     private static final int CHECKSUM_DIGITS = 16;
     static final String NEW_DISK = "--new-disk";
 
@@ -123,13 +128,31 @@ final class HealCommands {
         boolean ownDisk = !brick.arbiter() && !rootDisk;
         call.peers().prepareReset(volume, brick, ownDisk);
         call.progress("creating the brick " + label);
-        call.peers()
-                .gluster(volume.node(brick))
-                .change(
-                        "reset-brick",
-                        volume.name(),
-                        List.of(brick.name(), brick.name(), "commit", "force"));
-        fill(call, volume, brick);
+        Gluster gluster = call.peers().gluster(volume.node(brick));
+        List<String> arguments = List.of(brick.name(), brick.name(), "commit", "force");
+        FutureTask<Boolean> reset =
+                new FutureTask<>(() -> {
+                    gluster.change("reset-brick", volume.name(), arguments);
+                    return true;
+                });
+        Thread resetting = Thread.startVirtualThread(reset);
+        // The command can last for 15 s after the brick's start. Each name that the heals create
+        // in that time would be healed again after the filling, with all entries of a directory.
+        boolean online = false;
+        while (!online && !resetting.join(BRICK_PAUSE)) {
+            online = call.observe(volume.name()).report(brick).isOnline();
+        }
+        if (online) {
+            fill(call, volume, brick);
+        }
+        try {
+            reset.get();
+        } catch (ExecutionException failed) {
+            throw new IOException(requireNonNull(failed.getCause()).getMessage(), failed);
+        }
+        if (!online) {
+            fill(call, volume, brick);
+        }
     }
 
     /** Has a brick that Gluster has just created filled by a direct copy, if that is possible. */
