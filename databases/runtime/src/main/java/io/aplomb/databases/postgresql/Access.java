@@ -46,6 +46,7 @@ final class Access {
             return;
         }
         instance.restoreRules();
+        instance.guardQuorum();
         if (refused && !wasRefused) {
             instance.reload(); // somebody may have corrected the files without a reload
         }

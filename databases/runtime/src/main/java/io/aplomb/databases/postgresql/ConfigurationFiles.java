@@ -37,6 +37,11 @@ final class ConfigurationFiles {
     private static final String CERTIFICATE_FILE = "aplomb.pem";
     private static final String BEGIN = "# Begin of the lines that Aplomb maintains\n";
     private static final String END = "# End of the lines that Aplomb maintains\n";
+    private static final String QUORUM_GUARD =
+            "%s = '%s' # added by Aplomb; postgresql.auto.conf overrides it\n"
+                    .formatted(
+                            SynchronousStandbys.PARAMETER,
+                            SynchronousStandbys.format(SynchronousStandbys.BLOCKED));
 
     private final Environment environment;
     private final Installation installation;
@@ -124,6 +129,19 @@ final class ConfigurationFiles {
                         .collect(Collectors.toSet());
         return !present.containsAll(fixedParameters().keySet())
                 || !present.containsAll(administratorParameters().keySet());
+    }
+
+    /**
+     * Makes commits wait if {@code ALTER SYSTEM RESET} removes the quorum, until the daemon has set
+     * it again. A main file outside the data directory is the administrator's, and is left alone.
+     */
+    void guardQuorum() throws IOException, InterruptedException {
+        Path main = installation.configuration();
+        if (main.startsWith(installation.data())
+                && watched.read(automatic).contains(SynchronousStandbys.PARAMETER + " = 'ANY ")
+                && !watched.read(main).contains(QUORUM_GUARD)) {
+            account.write(main, watched.read(main).stripTrailing() + '\n' + QUORUM_GUARD);
+        }
     }
 
     private static String name(String line) {

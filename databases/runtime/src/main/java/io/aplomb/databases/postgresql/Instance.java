@@ -164,6 +164,11 @@ final class Instance implements AutoCloseable {
         return files.lacksParameters();
     }
 
+    /** Calls {@link ConfigurationFiles#guardQuorum}. */
+    void guardQuorum() throws IOException, InterruptedException {
+        files.guardQuorum();
+    }
+
     /** Raises parameters that the configuration files set lower. */
     void raise(Map<String, Integer> minimums) throws IOException, InterruptedException {
         Map<String, String> raised = new HashMap<>();

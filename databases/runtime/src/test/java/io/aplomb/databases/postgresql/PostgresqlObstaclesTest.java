@@ -498,6 +498,23 @@ final class PostgresqlObstaclesTest {
     }
 
     @Test
+    void allParametersReset_leavesCommitsWaiting_untilTheQuorumIsSet() throws Exception {
+        primary.server().setQuorum(new Quorum(Set.of("n2"), true));
+        Checked.run(primary.server(), ServerCheck.Mode.REPAIR);
+        try {
+            primary.query("ALTER SYSTEM RESET ALL");
+
+            assertThat(primary.instance().installation().configured(SynchronousStandbys.PARAMETER))
+                    .isEqualTo(SynchronousStandbys.format(SynchronousStandbys.BLOCKED));
+        } finally {
+            primary.server().setQuorum(Quorum.NONE);
+            primary.instance().install(false);
+        }
+        assertThat(primary.instance().installation().configured(SynchronousStandbys.PARAMETER))
+                .isEmpty();
+    }
+
+    @Test
     void anotherReaderUnderTheReplicasName_isReported_andDoesNotCountAsThatReplica()
             throws Exception {
         shell(primary, "mkdir ../copy");
