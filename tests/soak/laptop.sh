@@ -33,9 +33,11 @@ Host *
 CONFIG
   printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(command -v ssh)" "$work/ssh_config" >"$work/bin/ssh"
   chmod +x "$work/bin/ssh"
-  for machine in "${machines[@]}"; do
-    on "$machine" 'cat >/run/key.pub; for home in /root /home/admin; do install -D -m 644 /run/key.pub $home/.ssh/authorized_keys; done' <"$work/key.pub"
-  done
+  for machine in "${machines[@]}"; do authorize "$machine"; done
+}
+
+authorize() { # MACHINE
+  on "$1" 'cat >/run/key.pub; for home in /root /home/admin; do install -D -m 644 /run/key.pub $home/.ssh/authorized_keys; done' <"$work/key.pub"
 }
 
 start() {
