@@ -1,9 +1,19 @@
 package io.aplomb.balancer.htaccess;
 
+import java.util.Map;
+
 /** What the {@code .htaccess} files do with a request. */
 public sealed interface Decision {
-    /** The request goes on unchanged. */
-    record Proceed() implements Decision {}
+    /**
+     * The request goes on unchanged.
+     *
+     * @param fields those that the response gets
+     */
+    record Proceed(Map<String, String> fields) implements Decision {
+        Proceed() {
+            this(Map.of());
+        }
+    }
 
     /**
      * The request is refused.

@@ -103,7 +103,12 @@ public final class DirectoryWalk {
                 }
             }
         }
-        return rewritten;
+        if (rewritten instanceof Decision.Script) {
+            return rewritten;
+        }
+        List<Containment> containments = new ArrayList<>();
+        sections.forEach(each -> containments.addAll(each.section.containments));
+        return new Decision.Proceed(Containment.fields(containments, visit));
     }
 
     private List<Applying> sections(Visit visit) throws RuleException {

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@code .htaccess} file. Directives that cannot restrict access are ignored, and every module
- * counts as loaded. Thread-safe, since it does not change once it has been read.
+ * One {@code .htaccess} file. Directives that protect nothing are ignored, and every module counts
+ * as loaded. Thread-safe, since it does not change once it has been read.
  */
 public final class Htaccess {
     /** The name of such a file. */
@@ -186,6 +186,8 @@ public final class Htaccess {
                     section.assignments.add(Section.Assignment.read(line));
             case "redirect", "redirectmatch", "redirectpermanent", "redirecttemp" ->
                     section.redirects.add(Section.Redirect.read(line));
+            case "header", "forcetype", "addtype" ->
+                    Containment.read(line).ifPresent(section.containments::add);
             case "php_flag" -> {
                 if (line.keyword(0).equals("engine")) {
                     section.runsScripts = line.keyword(1).matches("on|1");

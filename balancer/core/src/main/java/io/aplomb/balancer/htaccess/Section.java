@@ -20,6 +20,7 @@ final class Section {
     final List<Requirements> requirements = new ArrayList<>();
     final List<Assignment> assignments = new ArrayList<>();
     final List<Redirect> redirects = new ArrayList<>();
+    final List<Containment> containments = new ArrayList<>();
     @Nullable HostRules hosts;
     @Nullable Boolean runsScripts;
 

@@ -90,7 +90,8 @@ class DirectoryWalkTest {
 
         String result =
                 switch (decide(site, method, parts.group(2), parts.group(3), fields)) {
-                    case Decision.Proceed _ -> "pass";
+                    case Decision.Proceed it ->
+                            it.fields().isEmpty() ? "pass" : "pass " + it.fields();
                     case Decision.Refuse it -> "" + it.status();
                     case Decision.Redirect it -> it.status() + " " + it.location();
                     case Decision.Script it ->

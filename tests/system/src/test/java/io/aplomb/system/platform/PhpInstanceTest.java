@@ -139,6 +139,16 @@ class PhpInstanceTest {
             assertThat(application.get(path)).as(path).contains(" 200 ");
         }
 
+        Files.writeString(
+                paid.resolveSibling(".htaccess"),
+                "ForceType text/plain\nHeader set Content-Security-Policy sandbox");
+        for (String path : paths.subList(0, 2)) {
+            assertThat(application.get(path))
+                    .containsIgnoringCase("Content-Type: text/plain")
+                    .containsIgnoringCase("Content-Security-Policy: sandbox")
+                    .endsWith("paid");
+        }
+
         Files.writeString(paid.resolveSibling(".htaccess"), "deny from all");
         Files.writeString(data.resolve(".htaccess"), "<Files *.php>\nRequire ip 192.0.2\n</Files>");
 

@@ -64,7 +64,10 @@ final class HtaccessCheck {
 
     private static Verdict carryOut(Decision decision, SiteRequest request) {
         return switch (decision) {
-            case Decision.Proceed _ -> Verdict.Plain.CONTINUE;
+            case Decision.Proceed(Map<String, String> fields) -> {
+                fields.forEach(request::addField);
+                yield Verdict.Plain.CONTINUE;
+            }
             case Decision.Refuse(int status, String reason) -> {
                 request.logError("access forbidden by " + reason.replaceAll("\\p{Cntrl}", "?"));
                 yield request.fail(status);
