@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,12 +125,13 @@ public final class VolumeLab implements AutoCloseable {
         assertThat(volume(advice.group(1))).doesNotContain("no-disk", "local users can enter");
     }
 
-    /** Returns all that the daemons of the two servers have logged. */
+    /** Returns all that the daemons have logged. The witness heals too, for its arbiter. */
     public String daemonLogs() throws IOException {
         return sh(
                 "fs1",
-                "cat %s/*.log %s/*.log"
-                        .formatted(lab.machine("fs1").directory(), lab.machine("fs2").directory()));
+                lab.machines().stream()
+                        .map(machine -> machine.directory() + "/*.log")
+                        .collect(Collectors.joining(" ", "cat ", "")));
     }
 
     /** Returns the TCP port of a machine's brick of a volume. */
