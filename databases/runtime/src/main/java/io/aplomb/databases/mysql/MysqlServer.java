@@ -284,8 +284,7 @@ public class MysqlServer implements DatabaseServer {
     public List<ServerCheck> checks() {
         return List.of(
                 ServerCheck.of(Mode.REPAIR, Duration.ZERO, this::restoreVariables),
-                ServerCheck.of(
-                        Mode.REPAIR, ReplicationAccount.INTERVAL, replicationAccount::restore),
+                ServerCheck.of(Mode.REPAIR, ReplicationAccount.INTERVAL, this::restoreAccounts),
                 IdleConnections.check(environment, this::makeRoomForReplica),
                 ServerCheck.upkeep(
                         ServerCheck.Role.REPLICA, _ -> TimeZones.compare(instance.session())),
@@ -296,6 +295,17 @@ public class MysqlServer implements DatabaseServer {
                         ServerCheck.Role.PRIMARY,
                         _ -> new MysqlImport(instance).finishInterrupted()),
                 ServerCheck.search(_ -> Tables.search(instance)));
+    }
+
+    /** Creates Aplomb's accounts again, if a dump of another server has replaced them. */
+    protected void restoreAccounts() throws IOException {
+        if (instance.isMember()) {
+            restoreReplicationAccount();
+        }
+    }
+
+    protected final void restoreReplicationAccount() throws IOException {
+        replicationAccount.restore();
     }
 
     private void restoreVariables() throws IOException {

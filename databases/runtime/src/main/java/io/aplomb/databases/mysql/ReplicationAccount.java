@@ -31,9 +31,6 @@ final class ReplicationAccount {
      * they would wait for a replica that cannot log in.
      */
     void restore() throws IOException {
-        if (!instance.isMember()) {
-            return;
-        }
         Session session = instance.session();
         boolean missing = !has(session, "TRUE");
         // A MySQL replica accepts no change, and gets the account when it is promoted or cloned.

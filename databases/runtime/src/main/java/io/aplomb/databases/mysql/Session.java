@@ -202,7 +202,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Executes statements that must not reach the replicas. */
-    void executeUnlogged(String... statements) throws IOException {
+    public void executeUnlogged(String... statements) throws IOException {
         execute("SET sql_log_bin = 0");
         try {
             execute(statements);

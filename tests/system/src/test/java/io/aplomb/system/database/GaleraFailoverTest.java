@@ -7,6 +7,7 @@ import io.aplomb.lab.machine.LabMachine;
 import io.aplomb.system.Launcher;
 import io.aplomb.system.RunsClusters;
 import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -47,6 +48,7 @@ class GaleraFailoverTest {
                                     lab.db("explain main")
                                             .contains("The arbitrator on db3 is connected"));
             insertDuringSchemaChanges(lab);
+            accountsThatADumpHasReplacedReturn(lab);
             CommonScenarios scenarios = new CommonScenarios(lab);
             scenarios.killPrimaryServer();
             scenarios.switchover();
@@ -88,6 +90,23 @@ class GaleraFailoverTest {
             assertThat(keys(statement, "SELECT id FROM numbered")).isEqualTo(returned);
             assertThat(aborted).as("inserts that a schema change has aborted").isPositive();
         }
+    }
+
+    private static void accountsThatADumpHasReplacedReturn(DatabaseLab lab) throws Exception {
+        String accounts = "FROM mysql.global_priv WHERE user IN ('mysql', 'aplomb_replication')";
+        for (LabMachine server : lab.servers()) {
+            sql(server, "SET wsrep_on = 0; DELETE %s; FLUSH PRIVILEGES".formatted(accounts));
+        }
+        for (LabMachine server : lab.servers()) {
+            lab.cluster()
+                    .await(
+                            "the accounts of " + server.name(),
+                            () -> sql(server, "SELECT count(*) " + accounts).equals("2\n"));
+        }
+    }
+
+    private static String sql(LabMachine server, String statements) throws IOException {
+        return server.runChecked("mariadb", "-Ne", statements);
     }
 
     private static Set<Long> keys(Statement statement, String sql) throws SQLException {

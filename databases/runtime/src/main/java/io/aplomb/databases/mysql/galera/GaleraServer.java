@@ -61,6 +61,7 @@ public final class GaleraServer extends MysqlServer {
     private final Heartbeat barrier;
     private final GaleraStandby standby;
     private final GaleraJoiner joiner;
+    private final TransferAccount transferAccount;
 
     private long arbitratorSeenNs = System.nanoTime();
 
@@ -74,6 +75,7 @@ public final class GaleraServer extends MysqlServer {
         this.barrier = new Heartbeat(instance, Heartbeat.BARRIER_ROW);
         this.standby = new GaleraStandby(instance, process);
         this.joiner = new GaleraJoiner(instance, process);
+        this.transferAccount = new TransferAccount(instance.installation().account().name());
     }
 
     /**
@@ -106,10 +108,7 @@ public final class GaleraServer extends MysqlServer {
         process.bootstrap(process.recover());
         Session session = awaitPrimaryComponent();
         Heartbeat.createTable(session);
-        String user = Session.literal(instance.installation().account().name()) + "@localhost";
-        session.execute(
-                "CREATE USER IF NOT EXISTS %s IDENTIFIED VIA unix_socket".formatted(user),
-                "GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.* TO " + user);
+        transferAccount.create(session);
         createApplication(instance, session);
         new SystemTables(instance).recordVersion();
         return GaleraState.of(session).uuid();
@@ -223,6 +222,25 @@ public final class GaleraServer extends MysqlServer {
                             return ServerProblems.NONE;
                         }));
         return all;
+    }
+
+    /** Each server restores its own, because Galera does not replicate the rows of that dump. */
+    @Override
+    protected void restoreAccounts() throws IOException {
+        if (isStandby() || !process.isCurrent()) {
+            super.restoreAccounts();
+            return;
+        }
+        Session session = instance.session();
+        session.execute("SET wsrep_on = 0");
+        try {
+            if (GaleraState.of(session).isSynced()) {
+                restoreReplicationAccount();
+                transferAccount.restore(session);
+            }
+        } finally {
+            session.execute("SET wsrep_on = 1");
+        }
     }
 
     private void restoreVariables() throws IOException {
