@@ -89,6 +89,9 @@ public record PlatformVerdict(
         // Causes are checked before their consequences.
         new MachineChecks(facts, problems).run();
         List<PartSummary> stores = data.run();
+        if (applications.isEmpty() && facts.cluster().service() != null && !facts.isStandby()) {
+            problems.add(Impact.OUTAGE, ProblemKind.NO_APPLICATION, snapshot.name());
+        }
         applications.forEach(application -> application.addTo(problems));
         applications.forEach(application -> application.workers().addTo(problems));
         services.run();

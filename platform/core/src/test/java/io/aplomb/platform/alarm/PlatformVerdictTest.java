@@ -33,6 +33,12 @@ class PlatformVerdictTest {
     }
 
     @Test
+    void platformWhoseFirstApplyWasRolledBack_doesNotServe() {
+        platform.hasApplication = false;
+        assertThat(verdict()).startsWith("down").contains("no-application");
+    }
+
+    @Test
     void lostMachine_isOneProblem_thatHidesNoOutage() {
         platform.lost.add("b");
         String machine = "machine-offline database-alone volume volume-state instance-stopped";

@@ -59,6 +59,7 @@ final class SimulatedPlatform {
     DatabasePhase phase = DatabasePhase.SERVING;
     boolean hasFile = true;
     ProxyStatus.@Nullable Bugs bugs;
+    boolean hasApplication = true;
     boolean released = true;
     boolean maintenancePage;
     String maintained = "";
@@ -128,7 +129,7 @@ final class SimulatedPlatform {
                         List.of());
         var service =
                 new ServiceOverview(
-                        List.of(application),
+                        hasApplication ? List.of(application) : List.of(),
                         SERVERS,
                         maintained,
                         List.of(),
