@@ -51,6 +51,10 @@ public record Requirement(
     public static final String DAEMON = "aplomb:after-1.0.0-rc3";
 
     private static final String PROGRAM = "the program ";
+    private static final String EXTENSION = "PostgreSQL's extension ";
+
+    /** The packages of most other extensions have the server's version in their names. */
+    private static final String POSTGIS = "postgresql-postgis";
 
     /** The programs that Debian has in a package of the same name. */
     private static final Set<String> INTERPRETERS = Set.of("python3", "ruby", "perl");
@@ -83,6 +87,11 @@ public record Requirement(
         return what.equals(PROGRAM + anyOf.getFirst());
     }
 
+    /** Returns whether it is an extension of PostgreSQL whose package is not known. */
+    public boolean isExtension() {
+        return what.startsWith(EXTENSION);
+    }
+
     /** Returns the requirements of a platform, without duplicates. */
     static List<Requirement> of(Platform platform, LocalFiles local) {
         Collector all = new Collector(new LinkedHashSet<>());
@@ -95,6 +104,9 @@ public record Requirement(
             CommandPrograms.of(each).forEach(name -> all.command(each.on(), name));
             each.deployment().packages().forEach(it -> all.install(each.on(), it, PACKAGE + it));
             each.deployment().requires().forEach(it -> all.language(each.on(), it));
+            for (String name : each.deployment().extensions()) {
+                platform.database().ifPresent(it -> all.extension(it.on(), name));
+            }
             if (each.program() instanceof Program.Php) {
                 platform.database().ifPresent(it -> all.phpDriver(each.on(), it.engine()));
                 if (new PhpSessions(platform, each).valkey().isPresent()) {
@@ -200,6 +212,22 @@ public record Requirement(
                                 "the agent %s, usually from the package resource-agents"
                                         .formatted(it.name()),
                                 it.name().replaceFirst("ocf:(.*):", "/usr/lib/ocf/resource.d/$1/"));
+            }
+        }
+
+        /** A server with the program in its PATH can keep its extensions anywhere. */
+        void extension(List<String> on, String name) {
+            String file = "/extension/" + name + ".control";
+            List<String> signs =
+                    List.of(
+                            "/usr/share/postgresql/*" + file,
+                            "/usr/pgsql-*/share" + file,
+                            "/usr/local/pgsql/share" + file,
+                            "postgres");
+            if (name.matches("postgis(_(raster|sfcgal|tiger_geocoder|topology))?")) {
+                add(on, "the package " + POSTGIS, Optional.of(POSTGIS), signs);
+            } else {
+                add(on, EXTENSION + name, Optional.empty(), signs);
             }
         }
 

@@ -92,7 +92,7 @@ public record Examination(Desired desired, RemoteSite site, boolean rebuild) {
                 .formatted(
                         requirement.machine(),
                         requirement.what(),
-                        requirement.isProgram()
+                        requirement.isProgram() || requirement.isExtension()
                                 ? "; name its Debian package in the application's 'packages', or install it there"
                                 : "");
     }
@@ -124,6 +124,7 @@ public record Examination(Desired desired, RemoteSite site, boolean rebuild) {
         String name = sign.replaceFirst("^(/usr)?/s?bin/", "");
         return installsForAnApplication(machine)
                 || offer.includes(name)
+                || (requirement.isExtension() && offer.includes("postgresql"))
                 || machine.missingPackages().stream()
                         .anyMatch(each -> name.matches(INCLUDED.getOrDefault(each, "")));
     }

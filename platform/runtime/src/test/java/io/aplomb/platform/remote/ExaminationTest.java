@@ -112,6 +112,24 @@ class ExaminationTest {
     }
 
     @Test
+    void extension_mustBeOnEachDatabaseServer_whichGetsPostgis() throws IOException {
+        String server = "has /usr/lib/postgresql/*/bin/postgres";
+        describe(PLAIN + ", extensions: [postgis, vector]", "database: {engine: postgresql}");
+
+        assertThat(machine("n3", List.of(server)).missingPackages())
+                .containsExactly("postgresql-postgis");
+        assertThat(obstacles(server, "candidate postgresql-postgis 3"))
+                .containsExactly(
+                        "n1 lacks PostgreSQL's extension vector; name its Debian package in the application's 'packages', or install it there");
+
+        describe(PLAIN + ", extensions: citext", "database: {engine: postgresql}");
+        assertThat(obstacles(server, "has /usr/share/postgresql/*/extension/citext.control"))
+                .isEmpty();
+        assertThat(obstacles("candidate postgresql 17", "Inst postgresql (17 Debian:13)"))
+                .isEmpty();
+    }
+
+    @Test
     void mysql_thatIsMissingOrOldOrMariadb_isRefusedWithTheRemedy() throws IOException {
         describeDatabase("mysql");
 

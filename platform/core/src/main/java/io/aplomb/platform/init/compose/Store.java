@@ -82,10 +82,11 @@ record Store(Service service, Kind kind) {
                             "extensions",
                             service.program().replace("pgvector", "vector"),
                             service.position());
+        }
+        if (service.program().equals("pgvector")) {
             inferred.note(
                     service.position(),
-                    "install the package of %s on the database's machines"
-                            .formatted(service.program()));
+                    "name the package of pgvector in 'packages'; on Debian 13, it is postgresql-17-pgvector");
         }
         service.environment().entrySet().stream()
                 .filter(each -> !each.getKey().matches(LOGIN_VARIABLE))
