@@ -35,7 +35,8 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             [global]; error_log = /dev/null; [application]; listen = @PRIVATE@/socket; clear_env = no; \
             pm = ondemand; pm.max_children = ${PHP_FCGI_CHILDREN}; catch_workers_output = yes; \
             decorate_workers_output = no; security.limit_extensions = .php; \
-            php_admin_value[auto_prepend_file] = @PRIVATE@/guard.php;\
+            php_admin_value[auto_prepend_file] = @PRIVATE@/guard.php; \
+            php_value[upload_max_filesize] = %1$dM; php_value[post_max_size] = %1$dM;\
             """;
 
     /**
@@ -87,7 +88,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                 "PHP_FCGI_CHILDREN",
                 CHILDREN,
                 "PHP_POOL",
-                POOL + sessions.settings(),
+                POOL.formatted(maxBodyMib()) + sessions.settings(),
                 PhpSessions.VARIABLE,
                 sessions.path(),
                 "PHP_FILES",
@@ -106,6 +107,10 @@ record PhpText(Platform platform, Application application, Program.Php php) {
         return text.replace("@PRIVATE@", "/var/tmp/aplomb-php").replace("@FILES@", "/srv/files");
     }
 
+    private int maxBodyMib() {
+        return application.routing().policy().maxBodyMib().orElse(DEFAULT_BODY_MIB);
+    }
+
     private String site() {
         String root = FileServerText.absolute(php.root());
         return FileServerText.user(application.account())
@@ -120,11 +125,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                 """
                         .formatted(
                                 FileServerText.TYPES,
-                                application
-                                        .routing()
-                                        .policy()
-                                        .maxBodyMib()
-                                        .orElse(DEFAULT_BODY_MIB),
+                                maxBodyMib(),
                                 platform.entry().address().v6() ? "[::]:${PORT}" : "${PORT}",
                                 root,
                                 FileServerText.htaccess(application, "$public_scheme")

@@ -50,6 +50,9 @@ class PhpInstanceTest {
         Files.writeString(root.resolve("index.php"), INDEX);
         Files.writeString(root.resolve("own.php"), UPLOAD);
         Files.writeString(root.resolve("count.php"), PhpSessionsTest.COUNTER);
+        Files.writeString(
+                root.resolve("limits.php"),
+                "<?php echo ini_get('upload_max_filesize'), ' ', ini_get('post_max_size');");
         Files.writeString(root.resolve("fail.php"), "<?php missing();");
         Files.writeString(root.resolve("kill.php"), "<?php posix_kill(posix_getppid(), 9);");
         Files.writeString(root.resolve("style.css"), "p {}");
@@ -100,6 +103,7 @@ class PhpInstanceTest {
         assertThat(application.get("/media/a.png")).contains("max-age=3600");
         assertThat(application.get("/own.php")).doesNotContain("max-age");
         assertThat(application.get("/own.php", "Content-Length: 1048577")).contains(" 413 ");
+        assertThat(application.get("/limits.php")).endsWith("1M 1M");
 
         assertThat(application.get("/fail.php")).contains(" 500 ");
         Polling.await(
