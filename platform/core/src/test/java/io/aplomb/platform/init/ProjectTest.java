@@ -78,6 +78,25 @@ class ProjectTest {
     }
 
     @Test
+    void phpArchive_keepsItsLibraries_whichACheckoutInstalls() {
+        Map<String, String> files = usual("PHP");
+        files.put("composer.json", "{\"require\": {}}");
+        files.put("composer.lock", "");
+        files.put("vendor/autoload.php", "");
+        files.put(".gitignore", "/vendor/");
+        Inferred archive = read(files);
+        files.put(".git/HEAD", "");
+        Inferred checkout = read(files);
+
+        assertThat(archive.newFiles()).containsOnlyKeys("aplomb-health.php", ".aplombignore");
+        assertThat(FakeProject.file(archive))
+                .contains("/vendor/*.php")
+                .doesNotContain("composer install");
+        assertThat(checkout.newFiles()).containsOnlyKeys("aplomb-health.php");
+        assertThat(FakeProject.file(checkout)).contains("composer install");
+    }
+
+    @Test
     void recipesOfTheManual_areWhatTheRulesWrite() throws IOException {
         Path page = ProjectDirectory.root().resolve("docs/guides/recipes.md");
         String expected = Files.readString(page);
@@ -131,6 +150,8 @@ class ProjectTest {
                     Rails       | Gemfile.lock     | `    trilogy (2)\\n    puma (7)` | QUEUE_DATABASE_URL: 'trilogy://
                     Laravel     | Procfile         | web: bin/heroku-php-nginx www/ | php: www  # Procfile:1
                     Laravel     | .env.example     | DB_CONNECTION=mysql           | DB_CONNECTION: mysql
+                    PHP         | htdocs/index.php | ``                            | php: htdocs
+                    PHP         | composer.json    | {"ext-pgsql": "*"}            | engine: postgresql  # composer.json:1
                     Spring Boot | pom.xml          | org.springframework.boot <java.version>25 | java >= 25
                     """)
     void fileOfTheProject_changesTheResult(

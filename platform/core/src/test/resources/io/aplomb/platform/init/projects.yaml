@@ -36,3 +36,5 @@ Node.js:
   package.json: '{"scripts": {"build": "tsc", "start": "node server.js", "migrate": "knex migrate:latest"}, "dependencies": {"pg": "8"}}'
   package-lock.json: ""
   server.js: 'multer({dest: "uploads/"}); app.get("/health", check);'
+PHP:
+  index.php: ""

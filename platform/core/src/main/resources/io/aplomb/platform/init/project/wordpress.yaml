@@ -11,7 +11,7 @@ rules:
     application:
       php: .
       packages: [php-curl, php-gd, php-mbstring, php-xml, php-zip]
-      build: rm -f wp-config.php && cp .aplomb/wp-config.php . && printf '%s = 64M\n' upload_max_filesize post_max_size >>.user.ini
+      build: rm -f wp-config.php && cp .aplomb/wp-config.php .
       release: php .aplomb/install.php
       shared: [wp-content/uploads]
       deny: ["*.yaml", "*.sql"]
