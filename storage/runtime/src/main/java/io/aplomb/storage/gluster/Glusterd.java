@@ -169,10 +169,22 @@ public final class Glusterd {
 
     /** Returns the name under which the other bricks record the changes that a brick has missed. */
     static String brickId(String volume, Brick brick) throws IOException {
-        String file = brick.host() + ':' + brick.path().replace('/', '-');
-        return value(STATE.resolve("vols/" + volume + "/bricks/" + file), "brick-id")
+        return value(brickFile(volume, brick), "brick-id")
                 .orElseThrow(
                         () -> new IOException("glusterd does not know the brick " + brick.name()));
+    }
+
+    /** Returns the port on which a brick of this machine has last been started, or 0. */
+    public static int brickPort(String volume, Brick brick) throws IOException {
+        return value(brickFile(volume, brick), "listen-port")
+                .filter(text -> text.matches("\\d{1,5}"))
+                .map(Integer::parseInt)
+                .orElse(0);
+    }
+
+    private static Path brickFile(String volume, Brick brick) {
+        String file = brick.host() + ':' + brick.path().replace('/', '-');
+        return STATE.resolve("vols/" + volume + "/bricks/" + file);
     }
 
     private static void stop() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.aplomb.storage.volume.node;
 
+import io.aplomb.storage.gluster.FormerPorts;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
@@ -78,6 +79,7 @@ final class Supervisor {
     private final Loop examining;
 
     private final Map<Brick, BrickMonitor> monitors = new HashMap<>(); // confined to monitoring
+    private final Map<String, FormerPorts> formerPorts = new HashMap<>(); // confined to monitoring
 
     /** The latest reports, committed or not, by the name of the brick. */
     private final Map<String, BrickReport> latest = new ConcurrentHashMap<>();
@@ -248,6 +250,9 @@ final class Supervisor {
                     .check(store, volume);
         }
         for (Brick brick : volume.bricksOn(self)) {
+            formerPorts
+                    .computeIfAbsent(brick.name(), _ -> new FormerPorts())
+                    .observe(Glusterd.brickPort(name, brick));
             if (!volume.report(brick).state().lacksDisk()) {
                 new LocalBrick(name, brick).limitFileSize(mayBeHealed(volume, brick));
             }
