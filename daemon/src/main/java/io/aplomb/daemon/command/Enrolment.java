@@ -112,6 +112,20 @@ final class Enrolment {
         call(host.name(), host.addresses(), new HostRequest.Destroy());
     }
 
+    /**
+     * Returns whether a clean machine has taken the place of a member, and has been authenticated
+     * under its name. What the machine says is not enough, since a member that is being removed
+     * must not be able to stay trusted.
+     */
+    boolean hasSuccessor(Member member) {
+        try {
+            return others.takeSuccessor(member.name())
+                    && status(member.name(), member.addresses()).cluster().isEmpty();
+        } catch (CommandFailure _) {
+            return false;
+        }
+    }
+
     private HostReply.Status status(String host, List<String> addresses) throws CommandFailure {
         return call(host, addresses, new HostRequest.Status()) instanceof HostReply.Status status
                 ? status

@@ -24,7 +24,6 @@ import io.aplomb.host.process.StateDirectory;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -312,30 +311,34 @@ public final class MembershipChanges {
         if (name.equals(machine.name())) {
             throw CommandFailure.because("a node cannot remove itself: run this on another node");
         }
-        Map<String, CommandFailure> failures = new LinkedHashMap<>();
+        boolean stopped = true;
         try {
             enrolment.send(member, new HostRequest.Stop());
         } catch (CommandFailure unreachable) {
             if (!evenOffline) {
                 throw unreachable;
             }
-            failures.put(name, unreachable);
+            stopped = false;
         }
+        // A successor has nothing to destroy, and must stay authenticated in order to be added.
+        boolean replaced = stopped && enrolment.hasSuccessor(member);
         Membership reduced = MemberRoles.without(membership, name, node.state()::isUp);
         if (LiveCluster.await(node.changeMembership(membership, reduced))
                 instanceof Reply.Refused refused) {
             throw CommandFailure.because(refused.reason());
         }
-        if (failures.isEmpty()) {
-            enrolment.send(member, new HostRequest.Destroy());
-        } else {
+        if (!stopped) {
             call.warn(
                     List.of(
                             "Warning: %s could not be reached; run aplomb cluster destroy there"
                                     .formatted(name)));
+        } else if (!replaced) {
+            enrolment.send(member, new HostRequest.Destroy());
         }
-        machine.handle(new HostRequest.Introduce(Map.of(), List.of(name)), machine.name());
-        enrolment.introduce(reduced, List.of(name));
+        if (!replaced) {
+            machine.handle(new HostRequest.Introduce(Map.of(), List.of(name)), machine.name());
+            enrolment.introduce(reduced, List.of(name));
+        }
         call.print(name + ": removed from the cluster\n");
         call.warn(
                 List.of(

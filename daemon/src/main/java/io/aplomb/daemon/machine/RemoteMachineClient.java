@@ -1,5 +1,7 @@
 package io.aplomb.daemon.machine;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import io.aplomb.cluster.cli.StartingDaemon;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.HostAuthException;
@@ -42,6 +44,9 @@ public final class RemoteMachineClient {
     private final JoinTokens tokens;
     private final KnownHosts known;
 
+    /** The known hosts for which a token has since proved another certificate. */
+    private final Set<String> successors = ConcurrentHashMap.newKeySet();
+
     public RemoteMachineClient(String self, Path state, JoinTokens tokens) throws IOException {
         this.client = new HostClient(self, state);
         this.tokens = tokens;
@@ -58,13 +63,22 @@ public final class RemoteMachineClient {
             String host, List<String> addresses, Optional<String> explicitToken, ToolCall call)
             throws CommandFailure {
         try {
-            if (explicitToken.isEmpty() && known.fingerprint(host).isPresent()) {
+            Optional<String> former = known.fingerprint(host);
+            if (explicitToken.isEmpty() && former.isPresent()) {
                 return;
             }
             authenticated(host, addresses, explicitToken, call).close();
+            if (former.isPresent() && !former.equals(known.fingerprint(host))) {
+                successors.add(host);
+            }
         } catch (IOException failed) {
             throw failure(host, failed);
         }
+    }
+
+    /** Returns, once, whether another machine has been authenticated under a known name. */
+    public boolean takeSuccessor(String host) {
+        return successors.remove(host);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.linux.UserDatabase;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.ProcessRunner;
@@ -46,6 +47,10 @@ record WritableReleases(Path root) {
     private WrittenFiles examine(ApplicationClient.WrittenQuery query)
             throws IOException, InterruptedException {
         OwnDirectories wanted = query.directories();
+        // A machine that replaces a lost one is named by its instances before it has their account.
+        if (SystemAccount.canSwitch() && UserDatabase.user(query.account()).isEmpty()) {
+            return new WrittenFiles(wanted.application(), List.of(), 0, List.of(), Map.of());
+        }
         SystemAccount account = SystemAccount.named(query.account());
         Map<String, String> links = new TreeMap<>();
         Map<Path, Boolean> isRunning = new TreeMap<>();

@@ -122,6 +122,21 @@ class OwnDirectoriesTest {
     }
 
     @Test
+    void machineThatLacksTheAccount_asAReplacementDoes_hasNoWrittenFiles() throws Exception {
+        ApplicationClient.WrittenQuery[] queries = {
+            new ApplicationClient.WrittenQuery(
+                    directories(root.resolve("next")),
+                    "app-not-created-yet",
+                    List.of(root.resolve("absent").toString()),
+                    List.of())
+        };
+
+        assertThat(new WritableReleases(root).examine(queries))
+                .singleElement()
+                .satisfies(found -> assertThat(found.releases()).isEmpty());
+    }
+
+    @Test
     void pathThatIsAFile_orLeadsThroughALink_failsTheBuild() {
         assertThatThrownBy(() -> deploy("rmdir public/uploads; touch public/uploads"))
                 .hasMessageContaining("public/uploads is a file");

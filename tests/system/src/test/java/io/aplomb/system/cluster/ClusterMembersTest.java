@@ -108,6 +108,7 @@ class ClusterMembersTest {
         assertThat(again.output()).contains("already a member of the cluster 'members'");
         memberThatMissedAnAdmissionLearnsTheFingerprint();
         formerMemberLearnsNewFingerprints();
+        successorStaysAuthenticatedWhileItsPredecessorIsRemoved();
         successorIsAddedAfterAnInterruptedRemoval();
         watchdogsOfAllNodesAreReported();
     }
@@ -181,6 +182,21 @@ class ClusterMembersTest {
         lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
 
         lab.pcs(lab.machine("n2"), "cluster enable n3");
+    }
+
+    /** This is the order of {@code machine replace} through ssh, which has no second token. */
+    private void successorStaysAuthenticatedWhileItsPredecessorIsRemoved() throws Exception {
+        lab.pcs(n3, "cluster destroy");
+        Path known = directory.resolve("n1/state/known-hosts");
+        Files.writeString(known, Files.readString(known).replace("n3 ", "n3 00"));
+        String token = lab.pcs(n3, "cluster token").lines().findFirst().orElseThrow();
+        lab.pcs(n1, "host auth n3 addr=%s -p %s".formatted(n3.address(), token));
+
+        lab.pcs(n1, "cluster node remove n3 --skip-offline");
+
+        assertThat(known).content().contains("n3 ").doesNotContain("n3 00");
+        lab.pcs(n1, "cluster node add n3 --start --enable addr=" + n3.address());
+        lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
     }
 
     /**
