@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * A directive that keeps a browser from running an uploaded page as a page of the site.
  *
  * @param value empty to remove the field
- * @param appends whether an earlier value stays
+ * @param action that of {@code Header}, which says what becomes of an earlier value
  */
-record Containment(Visit.Test applies, String field, String value, boolean appends) {
+record Containment(Visit.Test applies, String field, String value, String action) {
     private static final String TYPE = "Content-Type";
 
     /** Stands for the type of {@code AddType}, which one of {@code ForceType} overrides. */
@@ -27,10 +27,11 @@ record Containment(Visit.Test applies, String field, String value, boolean appen
 
     /** Reads {@code Header}, {@code ForceType} or {@code AddType}. */
     static Optional<Containment> read(Line line) {
-        String type = INERT_TYPES.contains(line.keyword(0)) ? line.keyword(0) : "";
+        String named = line.keyword(0).replaceFirst("\\s*;.*", "");
+        String type = INERT_TYPES.contains(named) ? named : "";
         return switch (line.key()) {
-            case "forcetype" -> Optional.of(new Containment(_ -> true, TYPE, type, false));
-            case "addtype" -> Optional.of(new Containment(endsWith(line), ADDED_TYPE, type, false));
+            case "forcetype" -> Optional.of(new Containment(_ -> true, TYPE, type, "set"));
+            case "addtype" -> Optional.of(new Containment(endsWith(line), ADDED_TYPE, type, "set"));
             default -> header(line);
         };
     }
@@ -65,8 +66,15 @@ record Containment(Visit.Test applies, String field, String value, boolean appen
         return FIELDS.stream()
                 .filter(name::equalsIgnoreCase)
                 .findFirst()
-                .map(field ->
-                        new Containment(applies, field, value, action.matches("add|append|merge")));
+                .map(field -> new Containment(applies, field, value, action));
+    }
+
+    private String after(String old) {
+        return switch (old.isEmpty() ? "set" : action) {
+            case "setifempty" -> old;
+            case "add", "append", "merge" -> old + ", " + value;
+            default -> value;
+        };
     }
 
     /** Returns the fields of the response. Only a file that is sent as it is gets any. */
@@ -81,10 +89,7 @@ record Containment(Visit.Test applies, String field, String value, boolean appen
         Map<String, String> fields = new TreeMap<>();
         for (Containment each : directives) {
             if (each.applies.holds(visit)) {
-                fields.merge(
-                        each.field,
-                        each.value,
-                        (old, own) -> each.appends && !old.isEmpty() ? old + ", " + own : own);
+                fields.put(each.field, each.after(fields.getOrDefault(each.field, "")));
             }
         }
         fields.values().removeIf(String::isEmpty);

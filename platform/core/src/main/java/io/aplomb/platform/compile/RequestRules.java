@@ -45,6 +45,8 @@ record RequestRules(RequestPolicy policy) {
     /** The patterns that match every path. */
     private static final Set<String> EVERY_PATH = Set.of("*", "/", "/*");
 
+    private static final String SECURITY_POLICY = "Content-Security-Policy";
+
     /** The fields that would let a browser keep an error page. */
     private static final Pattern LIFETIME = Pattern.compile("(?i)cache-control|expires");
 
@@ -111,7 +113,26 @@ record RequestRules(RequestPolicy policy) {
             Objects.requireNonNull(policy.headers().get(pattern))
                     .forEach((name, value) -> lines.add(header(name, value, acl)));
         }
+        if (policy.headers().values().stream()
+                .flatMap(fields -> fields.keySet().stream())
+                .anyMatch(SECURITY_POLICY::equalsIgnoreCase)) {
+            keepSandbox(lines);
+        }
         return lines;
+    }
+
+    /**
+     * An application confines uploaded pages with a policy that has {@code sandbox}. A browser
+     * enforces all policies of a response, so that one is added again.
+     */
+    private static void keepSandbox(List<String> lines) {
+        String sandboxed = "{ res.fhdr(%s) -i -m sub sandbox }".formatted(SECURITY_POLICY);
+        lines.addFirst(
+                "http-after-response set-var(txn.sandbox) res.fhdr(%s) if %s"
+                        .formatted(SECURITY_POLICY, sandboxed));
+        lines.add(
+                "http-after-response add-header %s %%[var(txn.sandbox)] if { var(txn.sandbox) -m found } !%s"
+                        .formatted(SECURITY_POLICY, sandboxed));
     }
 
     /** Quotes work in haproxy.cfg as in a shell. The value is a log format. */

@@ -240,6 +240,8 @@ class RequestRulesTest {
         assertThat(get(SHOP, "/large", "Cookie: a\r\n")).contains(" 200 ", policy, ": DENY");
         assertThat(get(SHOP, "/%65mbed/a", "")).contains(policy).doesNotContain(": DENY");
         assertThat(get(SHOP, "/%65mbed/a", "")).contains(policy, "\nage:").doesNotContain(": DENY");
+        assertThat(get(SHOP, "/upload.html", ""))
+                .contains(policy, "content-security-policy: img-src *; sandbox\r");
         assertThat(get(SHOP, "/config", "")).contains(" 403 ", policy);
         assertThat(get(SHOP, "/assets/a.css", "")).contains(": SAMEORIGIN", "expires: never");
         assertThat(get(SHOP, "/assets/b.css", "")).contains(": SAMEORIGIN").doesNotContain("never");
@@ -453,6 +455,7 @@ class RequestRulesTest {
                         fields.add(
                                 "ETag",
                                 "\"%s\"".formatted(exchange.getRequestHeaders().get("X-Api-Key")));
+                case "/upload.html" -> fields.add("Content-Security-Policy", "img-src *; sandbox");
                 case "/port" -> {}
                 default -> fields.add("Cache-Control", "max-age=60");
             }
