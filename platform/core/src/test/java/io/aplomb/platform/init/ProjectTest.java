@@ -78,22 +78,20 @@ class ProjectTest {
     }
 
     @Test
-    void phpArchive_keepsItsLibraries_whichACheckoutInstalls() {
+    void phpSite_getsItsLibrariesFromComposer_unlessItsReleaseHasThem() {
         Map<String, String> files = usual("PHP");
         files.put("composer.json", "{\"require\": {}}");
         files.put("composer.lock", "");
         files.put("vendor/autoload.php", "");
-        files.put(".gitignore", "/vendor/");
-        Inferred archive = read(files);
-        files.put(".git/HEAD", "");
-        Inferred checkout = read(files);
-
-        assertThat(archive.newFiles()).containsOnlyKeys("aplomb-health.php", ".aplombignore");
-        assertThat(FakeProject.file(archive))
+        assertThat(FakeProject.file(read(files)))
                 .contains("/vendor/*.php")
                 .doesNotContain("composer install");
-        assertThat(checkout.newFiles()).containsOnlyKeys("aplomb-health.php");
-        assertThat(FakeProject.file(checkout)).contains("composer install");
+
+        files.put(".gitignore", "/vendor/");
+        assertThat(FakeProject.file(read(files))).contains("composer install");
+
+        files.put(".aplombignore", "");
+        assertThat(FakeProject.file(read(files))).doesNotContain("composer install");
     }
 
     @Test

@@ -1,6 +1,6 @@
 name: Node.js
 if: {package.json: ""}
-unless: {Gemfile requirements.txt pyproject.toml composer.json index.php: ""}
+unless: {Gemfile requirements.txt pyproject.toml composer.json index.php public/index.php public_html/index.php htdocs/index.php web/index.php: ""}
 rules:
   - unless: {package.json: '"start"\s*:', $web: "", server.js: ""}
     refuse: package.json has no script 'start'; add one, or a Procfile with a line 'web'
