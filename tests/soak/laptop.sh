@@ -41,7 +41,7 @@ authorize() { # MACHINE
 }
 
 start() {
-  boot "$1" --bind /dev/fuse --resolv-conf=off --system-call-filter=bpf
+  boot "$1" --bind /dev/fuse --resolv-conf=off --system-call-filter="bpf @keyring"
   await "$1 runs sshd" on "$1" 'systemctl is-active ssh'
 }
 
