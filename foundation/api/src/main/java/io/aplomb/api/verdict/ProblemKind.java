@@ -42,7 +42,7 @@ public enum ProblemKind implements StatusValue {
     ADDRESS_MISSING(true, "aplomb logs"),
     ADDRESS_DUPLICATED(true, "aplomb doctor"),
     ADDRESS_FAULT(true, "aplomb doctor"),
-    NO_APPLICATION(false, "aplomb apply"),
+    NO_APPLICATION(false, "aplomb plan"),
     APPLICATION_DOWN(true, "aplomb app logs %s"),
     REQUESTS_FAIL(true, "aplomb app logs %s"),
     PAGE_FAILS(false, "aplomb app logs %s"),

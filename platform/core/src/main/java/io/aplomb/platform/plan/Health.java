@@ -235,13 +235,15 @@ public final class Health {
     }
 
     /**
-     * Returns the shortfalls of the verdict, except a planned maintenance and the resources and
-     * applications that an administrator has disabled or made unmanaged.
+     * Returns the shortfalls of the verdict, except a planned maintenance, the lack of any
+     * application, and the resources and applications that an administrator has disabled or made
+     * unmanaged.
      */
     public static List<PlatformProblem> unplannedShortfalls(
             PlatformSnapshot snapshot, Element cib) {
         return PlatformVerdict.of(snapshot).shortfalls().stream()
                 .filter(problem -> problem.kind() != ProblemKind.PLANNED_MAINTENANCE)
+                .filter(problem -> problem.kind() != ProblemKind.NO_APPLICATION)
                 .filter(problem -> !isHeld(cib, problem.subject()))
                 .toList();
     }

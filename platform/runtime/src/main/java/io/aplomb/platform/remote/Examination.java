@@ -89,12 +89,16 @@ public record Examination(Desired desired, RemoteSite site, boolean rebuild) {
 
     private static String lacks(Requirement requirement) {
         return "%s lacks %s%s"
-                .formatted(
-                        requirement.machine(),
-                        requirement.what(),
-                        requirement.isProgram() || requirement.isExtension()
-                                ? "; name its Debian package in the application's 'packages', or install it there"
-                                : "");
+                .formatted(requirement.machine(), requirement.what(), remedy(requirement));
+    }
+
+    private static String remedy(Requirement requirement) {
+        if (requirement.isExtension()) {
+            return "; install its package there, or name that in the 'packages' of an application that runs there";
+        }
+        return requirement.isProgram()
+                ? "; name its Debian package in the application's 'packages', or install it there"
+                : "";
     }
 
     private boolean isRestored(Requirement requirement) {

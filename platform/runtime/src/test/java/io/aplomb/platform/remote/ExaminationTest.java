@@ -120,7 +120,7 @@ class ExaminationTest {
                 .containsExactly("postgresql-postgis");
         assertThat(obstacles(server, "candidate postgresql-postgis 3"))
                 .containsExactly(
-                        "n1 lacks PostgreSQL's extension vector; name its Debian package in the application's 'packages', or install it there");
+                        "n1 lacks PostgreSQL's extension vector; install its package there, or name that in the 'packages' of an application that runs there");
 
         describe(PLAIN + ", extensions: citext", "database: {engine: postgresql}");
         assertThat(obstacles(server, "has /usr/share/postgresql/*/extension/citext.control"))

@@ -25,7 +25,7 @@ final class TransferAccount {
     void restore(Session session) throws IOException {
         boolean missing =
                 !session.holds(
-                        "EXISTS (SELECT 1 FROM information_schema.user_privileges WHERE grantee = %s)"
+                        "EXISTS (SELECT 1 FROM information_schema.user_privileges WHERE grantee = %s AND privilege_type = 'RELOAD')"
                                 .formatted(Session.literal("'%s'@'localhost'".formatted(name))));
         if (missing && wasMissing) {
             session.executeUnlogged(statements());
