@@ -1,7 +1,5 @@
 package io.aplomb.daemon.machine;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import io.aplomb.cluster.cli.StartingDaemon;
 import io.aplomb.cluster.cli.ToolCall;
 import io.aplomb.cluster.join.HostAuthException;
@@ -29,6 +27,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Client for other machines: maintains the known hosts, authenticates new ones and sends requests.

@@ -1,9 +1,9 @@
 package io.aplomb.platform.node;
 
-import io.aplomb.linux.UserDatabase;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.FileTrees;
 import io.aplomb.host.process.ProcessRunner;
+import io.aplomb.linux.UserDatabase;
 import io.aplomb.platform.compile.Build;
 import io.aplomb.platform.compile.OwnDirectories;
 import io.aplomb.platform.plan.WrittenFiles;

@@ -1,11 +1,11 @@
 package io.aplomb.storage.volume.node;
 
-import io.aplomb.storage.gluster.FormerPorts;
 import io.aplomb.cluster.node.ClusterNode;
 import io.aplomb.host.time.Loop;
 import io.aplomb.host.time.SystemClock;
 import io.aplomb.storage.gluster.BrickFiles;
 import io.aplomb.storage.gluster.BrickSeed;
+import io.aplomb.storage.gluster.FormerPorts;
 import io.aplomb.storage.gluster.Gluster;
 import io.aplomb.storage.gluster.GlusterTls;
 import io.aplomb.storage.gluster.Glusterd;
