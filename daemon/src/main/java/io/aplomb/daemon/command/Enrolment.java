@@ -60,7 +60,7 @@ final class Enrolment {
         Map<String, String> known = new HashMap<>(others.fingerprints());
         known.keySet().retainAll(membership.members().stream().map(Member::name).toList());
         for (Member member : membership.members()) {
-            if (known.containsKey(member.name())) {
+            if (known.containsKey(member.name()) && !member.name().equals(machine.name())) {
                 List<String> outdated =
                         replaced.contains(member.name()) ? List.copyOf(known.keySet()) : replaced;
                 try {
@@ -119,7 +119,7 @@ final class Enrolment {
      */
     boolean hasSuccessor(Member member) {
         try {
-            return others.takeSuccessor(member.name())
+            return others.isSuccessor(member.name())
                     && status(member.name(), member.addresses()).cluster().isEmpty();
         } catch (CommandFailure _) {
             return false;

@@ -183,6 +183,7 @@ public final class MembershipChanges {
             }
             RemoteMachineClient.send(channel, new HostRequest.Start());
             enrolment.introduce(extended, List.of(member.name()));
+            others.admitted(member.name());
             if (LiveCluster.await(node.changeMembership(now, extended))
                     instanceof Reply.Refused refused) {
                 RemoteMachineClient.send(channel, new HostRequest.Destroy());
@@ -337,8 +338,8 @@ public final class MembershipChanges {
         }
         if (!replaced) {
             machine.handle(new HostRequest.Introduce(Map.of(), List.of(name)), machine.name());
-            enrolment.introduce(reduced, List.of(name));
         }
+        enrolment.introduce(reduced, List.of(name));
         call.print(name + ": removed from the cluster\n");
         call.warn(
                 List.of(

@@ -76,9 +76,14 @@ public final class RemoteMachineClient {
         }
     }
 
-    /** Returns, once, whether another machine has been authenticated under a known name. */
-    public boolean takeSuccessor(String host) {
-        return successors.remove(host);
+    /** Returns whether another machine has been authenticated under a known name. */
+    public boolean isSuccessor(String host) {
+        return successors.contains(host);
+    }
+
+    /** Notes that a host has become a member, and so is no successor any more. */
+    public void admitted(String host) {
+        successors.remove(host);
     }
 
     /**

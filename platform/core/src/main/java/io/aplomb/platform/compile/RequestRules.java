@@ -126,13 +126,12 @@ record RequestRules(RequestPolicy policy) {
      * enforces all policies of a response, so that one is added again.
      */
     private static void keepSandbox(List<String> lines) {
-        String sandboxed = "{ res.fhdr(%s) -i -m sub sandbox }".formatted(SECURITY_POLICY);
         lines.addFirst(
-                "http-after-response set-var(txn.sandbox) res.fhdr(%s) if %s"
-                        .formatted(SECURITY_POLICY, sandboxed));
+                "http-after-response set-var(txn.sandbox) res.fhdr(%1$s) if { res.fhdr(%1$s) -i -m reg '(^|[;,]) *sandbox( |[;,]|$)' }"
+                        .formatted(SECURITY_POLICY));
         lines.add(
-                "http-after-response add-header %s %%[var(txn.sandbox)] if { var(txn.sandbox) -m found } !%s"
-                        .formatted(SECURITY_POLICY, sandboxed));
+                "http-after-response add-header %s %%[var(txn.sandbox)] if { var(txn.sandbox) -m found }"
+                        .formatted(SECURITY_POLICY));
     }
 
     /** Quotes work in haproxy.cfg as in a shell. The value is a log format. */

@@ -188,13 +188,13 @@ class ClusterMembersTest {
     private void successorStaysAuthenticatedWhileItsPredecessorIsRemoved() throws Exception {
         lab.pcs(n3, "cluster destroy");
         Path known = directory.resolve("n1/state/known-hosts");
-        Files.writeString(known, Files.readString(known).replace("n3 ", "n3 00"));
+        Files.writeString(known, Files.readString(known).replace("n3 ", "n3 000000"));
         String token = lab.pcs(n3, "cluster token").lines().findFirst().orElseThrow();
         lab.pcs(n1, "host auth n3 addr=%s -p %s".formatted(n3.address(), token));
 
         lab.pcs(n1, "cluster node remove n3 --skip-offline");
 
-        assertThat(known).content().contains("n3 ").doesNotContain("n3 00");
+        assertThat(known).content().contains("n3 ").doesNotContain("n3 000000");
         lab.pcs(n1, "cluster node add n3 --start --enable addr=" + n3.address());
         lab.awaitStatus(n1, "Online: [ n1 n2 n3 ]");
     }

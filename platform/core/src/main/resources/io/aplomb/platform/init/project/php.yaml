@@ -26,8 +26,8 @@ rules:
   - database: mariadb
     note: if the site has an installer on its first page, admit only your own address with 'restrict' until you have run it
   # A downloaded archive has its libraries, unless its developers' .gitignore keeps them out of the release.
-  - {if: {vendor/autoload.php: ""}, unless: {.gitignore: '^/?vendor\b'}, let: {archive: true}}
-  - {if: {vendor/autoload.php: "", .aplombignore: ""}, unless: {.aplombignore: '^/?vendor\b'}, let: {archive: true}}
+  - {if: {vendor/autoload.php: ""}, unless: {.gitignore .aplombignore: '^(\*\*)?/?vendor\b'}, let: {archive: true}}
+  - {if: {vendor/autoload.php: "", .aplombignore: ""}, unless: {.aplombignore: '^(\*\*)?/?vendor\b'}, let: {archive: true}}
   - if: {composer.json: '"require"\s*:'}
     unless: {$archive: ""}
     use: composer
