@@ -93,7 +93,7 @@ class GaleraFailoverTest {
     }
 
     private static void accountsThatADumpHasReplacedReturn(DatabaseLab lab) throws Exception {
-        String accounts = "FROM mysql.global_priv WHERE user IN ('mysql', 'aplomb_replication')";
+        String accounts = "FROM mysql.global_priv WHERE user = 'mysql'";
         for (LabMachine server : lab.servers()) {
             sql(server, "SET wsrep_on = 0; DELETE %s; FLUSH PRIVILEGES".formatted(accounts));
         }
@@ -101,7 +101,7 @@ class GaleraFailoverTest {
             lab.cluster()
                     .await(
                             "the accounts of " + server.name(),
-                            () -> sql(server, "SELECT count(*) " + accounts).equals("2\n"));
+                            () -> sql(server, "SELECT count(*) " + accounts).equals("1\n"));
         }
     }
 

@@ -235,8 +235,11 @@ public final class GaleraServer extends MysqlServer {
         session.execute("SET wsrep_on = 0");
         try {
             if (GaleraState.of(session).isSynced()) {
-                restoreReplicationAccount();
                 transferAccount.restore(session);
+                // Only the servers of another site log in.
+                if (!environment.settings().remoteServers().isEmpty()) {
+                    restoreReplicationAccount();
+                }
             }
         } finally {
             session.execute("SET wsrep_on = 1");
