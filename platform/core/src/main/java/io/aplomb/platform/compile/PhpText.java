@@ -35,8 +35,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
             [global]; error_log = /dev/null; [application]; listen = @PRIVATE@/socket; clear_env = no; \
             pm = ondemand; pm.max_children = ${PHP_FCGI_CHILDREN}; catch_workers_output = yes; \
             decorate_workers_output = no; security.limit_extensions = .php; \
-            php_admin_value[auto_prepend_file] = @PRIVATE@/guard.php; \
-            php_value[upload_max_filesize] = %1$dM; php_value[post_max_size] = %1$dM;\
+            php_admin_value[auto_prepend_file] = @PRIVATE@/guard.php;\
             """;
 
     /**
@@ -88,7 +87,7 @@ record PhpText(Platform platform, Application application, Program.Php php) {
                 "PHP_FCGI_CHILDREN",
                 CHILDREN,
                 "PHP_POOL",
-                POOL.formatted(maxBodyMib()) + sessions.settings(),
+                POOL + uploadLimits() + sessions.settings(),
                 PhpSessions.VARIABLE,
                 sessions.path(),
                 "PHP_FILES",
@@ -105,6 +104,11 @@ record PhpText(Platform platform, Application application, Program.Php php) {
     /** Returns a text with paths like those that the command puts into it. */
     static String withSamplePaths(String text) {
         return text.replace("@PRIVATE@", "/var/tmp/aplomb-php").replace("@FILES@", "/srv/files");
+    }
+
+    private String uploadLimits() {
+        return " php_value[upload_max_filesize] = %1$dM; php_value[post_max_size] = %1$dM;"
+                .formatted(maxBodyMib());
     }
 
     private int maxBodyMib() {
