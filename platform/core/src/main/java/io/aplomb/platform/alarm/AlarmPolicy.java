@@ -417,10 +417,8 @@ public final class AlarmPolicy {
                     RESOURCE_UNMANAGED,
                     PROBE_ACKNOWLEDGED ->
                     null;
-            // The command that has failed or is running says so.
-            case NO_APPLICATION -> null;
-            // Clients are still served; another kind follows if that ends.
-            case DAEMON, BALANCER_FULL, BALANCER_BUG, SERVERS_FAILING -> null;
+            // Clients are still served, or have never been; another kind follows a loss of service.
+            case DAEMON, BALANCER_FULL, BALANCER_BUG, SERVERS_FAILING, NO_APPLICATION -> null;
         };
     }
 
