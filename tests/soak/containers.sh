@@ -40,7 +40,7 @@ clean_up() {
   done
   kill "${children[@]}" 2>/dev/null
   wait
-  for machine in "${machines[@]}"; do umount "$work/$machine/root" 2>/dev/null; done
+  for machine in "${machines[@]}" client; do umount "$work/$machine/root" 2>/dev/null; done
   for machine in "${machines[@]}" web1 web2 client switch; do ip netns delete "$net-$machine" 2>/dev/null; done
   for hierarchy in $(hierarchies); do find "$hierarchy/$net"-* -depth -type d -delete 2>/dev/null; done
   rm -rf --one-file-system "$work"

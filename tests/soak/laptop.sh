@@ -40,8 +40,8 @@ authorize() { # MACHINE
   on "$1" 'cat >/run/key.pub; for home in /root /home/admin; do install -D -m 644 /run/key.pub $home/.ssh/authorized_keys; done' <"$work/key.pub"
 }
 
-start() {
-  boot "$1" --bind /dev/fuse --resolv-conf=off --system-call-filter="bpf @keyring"
+start() { # MACHINE [OPTION...]
+  boot "$@" --bind /dev/fuse --resolv-conf=off --system-call-filter="bpf @keyring"
   await "$1 runs sshd" on "$1" 'systemctl is-active ssh'
 }
 
