@@ -348,14 +348,27 @@ public record Source(
                 SourceTree tree = tree(name);
                 known =
                         FileList.scan(
-                                tree,
-                                tree.filtered()
-                                        ? HashCache.of(tree.path(), System.getenv())
-                                        : HashCache.none());
+                                        tree,
+                                        tree.filtered()
+                                                ? HashCache.of(tree.path(), System.getenv())
+                                                : HashCache.none())
+                                .without(certificates());
                 lists.put(path(name), known);
             }
             return known;
         }
+    }
+
+    /** Their keys are for the balancers alone. */
+    private Set<Path> certificates() throws IOException {
+        Set<Path> files = new HashSet<>();
+        for (Platform site : contents().sites()) {
+            for (String name :
+                    site.entry().certificate().filter(paths::containsKey).stream().toList()) {
+                files.add(path(name).toRealPath());
+            }
+        }
+        return files;
     }
 
     /** A name can be absolute, or lead upwards, so it is no place in a bundle. */
@@ -572,13 +585,6 @@ public record Source(
             throw new IOException(
                     "%s must have the certificate and its key in PEM; join them: cat CHAIN KEY"
                             .formatted(name));
-        }
-        for (String other : paths.keySet()) {
-            if (!other.equals(name) && files(other).includes(real)) {
-                throw new IOException(
-                        "the release of '%s' would contain the key in %s; move that file, or name it in .aplombignore"
-                                .formatted(other, name));
-            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.platform.release;
 
+import io.aplomb.storage.restic.Repository;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -7,10 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +26,9 @@ import java.util.stream.Collectors;
 public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path> omitted) {
     /** The paths that fit on the line of a warning. */
     private static final int MAX_LISTED = 8;
+
+    /** An exported key of the backups can contain a private key and the host keys of SSH. */
+    private static final int MAX_KEY_BYTES = 32 << 10;
 
     /** Copies the lists. */
     public FileList {
@@ -35,7 +42,40 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
         List<Path> omitted = new ArrayList<>();
         tree.walk(cache, entries::add, omitted::add);
         cache.save();
-        return new FileList(tree, entries, omitted);
+        FileList all = new FileList(tree, entries, omitted);
+        return tree.filtered() ? all.without(all.backupKeys()) : all;
+    }
+
+    /** Administrators export a key where they run commands, and a web server may publish that. */
+    private Set<Path> backupKeys() throws IOException {
+        Set<Path> keys = new HashSet<>();
+        for (Map.Entry<String, String> each :
+                texts(this::mayBeBackupKey, MAX_KEY_BYTES).entrySet()) {
+            if (Repository.isExported(each.getValue())) {
+                keys.add(file(each.getKey()));
+            }
+        }
+        return keys;
+    }
+
+    private boolean mayBeBackupKey(Manifest.Entry entry) {
+        int slash = entry.path().lastIndexOf('/');
+        return entry.sizeBytes() <= MAX_KEY_BYTES
+                && (slash == tree.name().length() || (slash > 0 && entry.path().endsWith(".key")));
+    }
+
+    /** Returns the list without some files below the top of the tree, by their absolute paths. */
+    public FileList without(Set<Path> files) {
+        Set<String> paths = new HashSet<>();
+        for (Path file : files) {
+            if (file.startsWith(tree.path()) && !file.equals(tree.path())) {
+                paths.add(tree.name() + "/" + tree.path().relativize(file));
+            }
+        }
+        return new FileList(
+                tree,
+                entries.stream().filter(entry -> !paths.contains(entry.path())).toList(),
+                omitted);
     }
 
     /**
@@ -77,12 +117,6 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
         return warnings;
     }
 
-    /** Returns whether the release has a file, given by its absolute path. */
-    public boolean includes(Path file) {
-        return file.startsWith(tree.path())
-                && has(Path.of(tree.name()).resolve(tree.path().relativize(file)).toString());
-    }
-
     /**
      * Returns a digest of a file or directory in the tree, which does not depend on the tree's
      * name.
@@ -99,13 +133,17 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
 
     /** Returns the first bytes of the files that have a name, one per character, by their paths. */
     public Map<String, String> texts(String name, int maxBytes) throws IOException {
+        return texts(entry -> entry.path().endsWith("/" + name), maxBytes);
+    }
+
+    private Map<String, String> texts(Predicate<Manifest.Entry> wanted, int maxBytes)
+            throws IOException {
         Map<String, String> texts = new TreeMap<>();
         try (SourceTree.Opener opener = new SourceTree.Opener()) {
             for (Manifest.Entry entry : entries) {
-                if (entry.kind().hasContents() && entry.path().endsWith("/" + name)) {
-                    Path file =
-                            tree.path().resolve(entry.path().substring(tree.name().length() + 1));
-                    try (InputStream in = Channels.newInputStream(opener.open(file))) {
+                if (entry.kind().hasContents() && wanted.test(entry)) {
+                    try (InputStream in =
+                            Channels.newInputStream(opener.open(file(entry.path())))) {
                         texts.put(
                                 entry.path(),
                                 new String(in.readNBytes(maxBytes), StandardCharsets.ISO_8859_1));
@@ -114,6 +152,10 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
             }
         }
         return texts;
+    }
+
+    private Path file(String entry) {
+        return tree.path().resolve(entry.substring(tree.name().length() + 1));
     }
 
     private boolean has(String path) {

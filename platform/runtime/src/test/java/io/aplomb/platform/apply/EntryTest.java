@@ -71,7 +71,7 @@ class EntryTest {
     }
 
     @Test
-    void certificate_isRefusedIfMissingOrWithoutKeyOrInARelease() throws Exception {
+    void certificate_isRefusedIfMissingOrWithoutKey_andIsInNoRelease() throws Exception {
         FakePlatform platform = new FakePlatform(directory);
         String file = file("tls: {certificate: web/site.pem}");
 
@@ -79,10 +79,13 @@ class EntryTest {
         Files.writeString(directory.resolve("web/site.pem"), "CERTIFICATE-----");
         assertThatThrownBy(() -> platform.apply(file)).hasMessageContaining("and its key");
         Files.writeString(directory.resolve("web/site.pem"), PEM);
-        assertThatThrownBy(() -> platform.apply(file))
-                .hasMessageContaining("would contain the key");
-        Files.writeString(directory.resolve("web/.aplombignore"), "*.pem");
         assertThat(platform.apply(file)).isNotEmpty();
+        assertThat(
+                        Source.read(directory.resolve("platform.yaml").toString())
+                                .files("web")
+                                .entries())
+                .noneMatch(entry -> entry.path().endsWith("site.pem"))
+                .isNotEmpty();
     }
 
     @Test

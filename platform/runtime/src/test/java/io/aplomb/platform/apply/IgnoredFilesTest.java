@@ -3,8 +3,9 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.host.rpc.Json;
 import io.aplomb.platform.release.Archive;
-import io.aplomb.platform.release.FileList;
+import io.aplomb.storage.restic.Repository;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.SystemTest;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,12 +111,21 @@ class IgnoredFilesTest {
     }
 
     private List<String> released() throws IOException {
-        FileList files = source().files("app");
-        try (Stream<Path> all = Files.walk(files.tree().path())) {
-            return all.filter(files::includes)
-                    .map(file -> files.tree().path().relativize(file).toString())
-                    .toList();
-        }
+        return source().files("app").entries().stream()
+                .map(entry -> entry.path().replaceFirst("app/?", ""))
+                .toList();
+    }
+
+    @Test
+    void keyOfTheBackups_isNeverReleased() throws IOException {
+        String key = Json.write(new Repository("backups", "/backups", "secret", "", ""));
+        write("backups.txt", key);
+        write("deploy/site.key", key);
+        write("jwt.key", "the application's own");
+        write("package.json", "{\"name\": \"site\"}");
+
+        assertThat(released()).containsExactly("", "deploy", "jwt.key", "package.json");
+        assertThat(bundled().tree("app").path().resolve("backups.txt")).doesNotExist();
     }
 
     @Test

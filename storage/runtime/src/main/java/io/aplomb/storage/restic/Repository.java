@@ -5,6 +5,7 @@ import io.aplomb.host.rpc.Json;
 import io.aplomb.storage.backup.Destination;
 import io.aplomb.storage.backup.Location;
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /**
  * Everything that is needed to open a repository, which is also the content of an exported key.
@@ -43,6 +44,13 @@ public record Repository(
             throw new IOException(
                     file + " is not the output of aplomb backup export-key", malformed);
         }
+    }
+
+    /** Returns whether a text is an exported key. */
+    public static boolean isExported(String text) {
+        return Stream.of(Repository.class.getRecordComponents())
+                        .allMatch(part -> text.contains('"' + part.getName() + "\":"))
+                && text.stripLeading().startsWith("{");
     }
 
     /** Returns the same repository at a location. The keys of another SSH server are unknown. */
