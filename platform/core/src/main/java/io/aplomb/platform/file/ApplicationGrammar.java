@@ -49,7 +49,11 @@ final class ApplicationGrammar {
                             "java-home",
                             PATH,
                             "The Java installation. Default: the one that runs Aplomb."),
-                    optional("java-options", LINE, "Options of the Java virtual machine."));
+                    optional("java-options", LINE, "Options of the Java virtual machine."),
+                    optional(
+                            "public",
+                            new Many(LINE),
+                            "The directories of 'shared' outside WEB-INF, whose files Tomcat sends to any client."));
 
     private static final Many USED_VARIABLES =
             new Many(

@@ -35,7 +35,60 @@ record WritableReader(YamlReader yaml, Value application) {
                     "serving all of ${FILES} would publish the directories of 'shared'",
                     "serve a directory in it, or one of 'shared'");
         }
+        application.get("tomcat").ifPresent(tomcat -> checkPublic(tomcat, shared));
+        application.text("php").ifPresent(root -> checkDocumentRoot(normalized(root)));
         return new WritablePaths(shared, paths(SCRATCH));
+    }
+
+    /** A site that gets a directory's place in a variable does not expect it among its pages. */
+    private void checkDocumentRoot(String root) {
+        for (Value item : application.items(SHARED)) {
+            String path = normalized(item.text());
+            if (!WritablePaths.contains(root, path)
+                    || application.pairs("environment").values().stream()
+                            .noneMatch(value -> (value + "/").contains("${FILES}/" + path + "/"))) {
+                continue;
+            }
+            String below =
+                    root.equals(WritablePaths.ALL) ? "/" + path : path.substring(root.length());
+            String url = application.text("path").orElse("").replaceFirst("/$", "") + below;
+            if (!below.contains("/.")
+                    && Stream.concat(
+                                    application.texts("deny").stream(),
+                                    application.pairs("static").keySet().stream())
+                            .noneMatch(prefix -> WritablePaths.contains(prefix, url))) {
+                yaml.error(
+                        item.at(),
+                        "%s is in the document root, so any client could read its files"
+                                .formatted(path),
+                        "to keep them private, add %1$s to 'deny'; to publish them, add 'static: {%1$s: %2$s}'"
+                                .formatted(url, path));
+            }
+        }
+    }
+
+    /** Tomcat serves all of a web archive but WEB-INF, also a directory that is linked into it. */
+    private void checkPublic(Value tomcat, List<String> shared) {
+        List<String> published =
+                tomcat.texts("public").stream().map(WritableReader::normalized).toList();
+        for (Value item : application.items(SHARED)) {
+            String path = normalized(item.text());
+            if (!WritablePaths.contains("WEB-INF", path) && !published.contains(path)) {
+                yaml.error(
+                        item.at(),
+                        "Tomcat would send the files in %s to any client".formatted(path),
+                        "to keep them private, write WEB-INF/%1$s, which is ${FILES}/WEB-INF/%1$s; or add 'public: [%1$s]' to 'tomcat'"
+                                .formatted(path));
+            }
+        }
+        for (Value item : tomcat.items("public")) {
+            if (!shared.contains(normalized(item.text()))) {
+                yaml.error(
+                        item.at(),
+                        "'shared' lacks " + item.text(),
+                        "add it there, or remove it here");
+            }
+        }
     }
 
     private void checkForm(String key, Value item) {
