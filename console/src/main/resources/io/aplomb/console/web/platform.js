@@ -60,7 +60,10 @@ function headline(overview) {
   if (state.link === 'lost' || verdict.state === 'unknown') {
     return html`<div class="headline"><h1>${mark('unknown')}${t('headline.unknown')}</h1></div>`;
   }
-  const serving = serious.length > 0 ? many('headline.stands', serious.length) : t('headline.well');
+  const applications = verdict.parts.filter(one => one.kind === 'application');
+  const closed = applications.length > 0 && applications.every(one => one.state === 'maintenance');
+  const open = serious.length > 0 ? many('headline.stands', serious.length) : t('headline.well');
+  const serving = closed ? t('headline.maintenance') : open;
   const text = {down: t('headline.broken'), standby: t('headline.standby')}[verdict.state] ?? serving;
   const shape = IMPACT_MARKS[serious[0]?.impact] ?? 'up';
   const rows = verdict.problems.map(one => html`<li data-impact=${one.impact}>${mark(IMPACT_MARKS[one.impact])}

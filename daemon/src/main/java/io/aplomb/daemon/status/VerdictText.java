@@ -75,6 +75,8 @@ public final class VerdictText {
     private static String condition(PlatformVerdict verdict) {
         if (verdict.isBeingSetUp()) {
             return "is being set up";
+        } else if (verdict.showsOnlyMaintenance()) {
+            return "serves only its maintenance page";
         }
         String redundancy =
                 switch (verdict.redundancy()) {

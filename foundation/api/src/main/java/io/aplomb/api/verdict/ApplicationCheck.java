@@ -13,10 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The check of one application of a platform file. */
 record ApplicationCheck(Facts facts, ServedApplication application) {
+    static final String KIND = "application";
+    static final String MAINTENANCE = "maintenance";
+
     /** An instance as the balancer of one machine sees it. */
     private record View(String balancer, ServerStatus server) {
         ServerState state() {
             return ServerState.of(server);
+        }
+
+        /** A single instance has no address while it starts or stops. */
+        boolean lacksAddress() {
+            return server.status().equals("MAINT (resolution)");
         }
     }
 
@@ -73,7 +81,7 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
     private Problems.@Nullable Entry check(ServedInstance instance, Problems problems) {
         String name = application.name();
         String id = instance.resource();
-        if (facts.nodesOf(id).isEmpty()) {
+        if (facts.nodesOf(id).isEmpty() || views(instance).stream().anyMatch(View::lacksAddress)) {
             return problems.add(Impact.WARNING, ProblemKind.INSTANCE_STOPPED, id, name);
         }
         for (View view : views(instance)) {
@@ -159,12 +167,12 @@ record ApplicationCheck(Facts facts, ServedApplication application) {
         if (facts.isStandby()) {
             state = "standby";
         } else if (application.maintenance()) {
-            state = "maintenance";
+            state = MAINTENANCE;
         } else if (isDown() || requestsFail()) {
             state = "down";
         }
         return new PartSummary(
-                "application",
+                KIND,
                 application.name(),
                 state,
                 "%d of %d instances healthy".formatted(healthy, application.instances().size()));

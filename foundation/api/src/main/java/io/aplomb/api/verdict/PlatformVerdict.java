@@ -75,6 +75,20 @@ public record PlatformVerdict(
                         .noneMatch(each -> each.state().equals(ServiceState.SERVING.toString()));
     }
 
+    /**
+     * Returns whether nothing has failed, but no application serves more than a maintenance page.
+     */
+    public boolean showsOnlyMaintenance() {
+        List<String> states =
+                parts.stream()
+                        .filter(each -> each.kind().equals(ApplicationCheck.KIND))
+                        .map(PartSummary::state)
+                        .distinct()
+                        .toList();
+        return state == ServiceState.SERVING
+                && states.equals(List.of(ApplicationCheck.MAINTENANCE));
+    }
+
     /** Returns the verdict on a snapshot. Pure. */
     public static PlatformVerdict of(PlatformSnapshot snapshot) {
         Facts facts = new Facts(snapshot);

@@ -80,6 +80,19 @@ class PlatformVerdictTest {
     }
 
     @Test
+    void platformBehindItsMaintenancePage_saysSo() {
+        assertThat(PlatformVerdict.of(platform.snapshot()).showsOnlyMaintenance()).isFalse();
+        platform.maintenancePage = true;
+        assertThat(PlatformVerdict.of(platform.snapshot()).showsOnlyMaintenance()).isTrue();
+    }
+
+    @Test
+    void instanceWithoutAnAddress_isNotCalledDrained() {
+        platform.serverStates.put("a", "MAINT (resolution)");
+        assertThat(verdict()).isEqualTo("serving not-redundant; instance-stopped");
+    }
+
+    @Test
     void runningInstancesThatNoBalancerHas_areNotHealthy() {
         platform.hungBalancers.addAll(List.of("a", "b"));
         assertThat(application()).isEqualTo("unchecked: 0 of 2 instances healthy");
