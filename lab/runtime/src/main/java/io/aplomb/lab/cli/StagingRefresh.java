@@ -68,13 +68,16 @@ record StagingRefresh(LabPlatforms platforms) {
             arguments.addAll(RebuildRehearsal.backupOptions(command, lab.directory()));
             command.list(PlatformSpec.CONFIRM)
                     .forEach(name -> arguments.add(PlatformSpec.CONFIRM + "=" + name));
-            platforms.out().println("Restoring and masking the data in a lab on this computer");
+            platforms
+                    .out()
+                    .println(
+                            "Restoring the data in a lab on this computer, where any mask commands run");
             if (platforms.runOn(lab.directory(), site.nodes().getFirst(), arguments) != 0) {
                 throw new IOException(
-                        "the data was not masked, so %s is unchanged".formatted(site.name()));
+                        "the data was not prepared, so %s is unchanged".formatted(site.name()));
             }
             lab.remove();
-            platforms.out().println("Sending the masked data to " + site.name());
+            platforms.out().println("Sending the data to " + site.name());
             int code = dispatch.run(invocation.with(PlatformSpec.DATA + "=" + archive));
             Files.delete(archive);
             if (code == 0) {

@@ -167,7 +167,17 @@ public record Desired(
                         .map(each ->
                                 new Background(kept.apply(each.application(), each.definition())))
                         .toList(),
-                releases);
+                releases,
+                requirements);
+    }
+
+    /** Returns a copy that requires no programs of some machines. */
+    public Desired withoutRequirementsOf(List<String> machines) {
+        return with(
+                instances,
+                background,
+                releases,
+                requirements.stream().filter(each -> !machines.contains(each.machine())).toList());
     }
 
     /** Returns a copy without the release commands of some applications. */
@@ -177,13 +187,15 @@ public record Desired(
                 background,
                 releases.stream()
                         .filter(each -> !applications.contains(each.task().application()))
-                        .toList());
+                        .toList(),
+                requirements);
     }
 
     private Desired with(
             List<Instance> servers,
             List<Background> others,
-            List<PlatformOperation.RunRelease> tasks) {
+            List<PlatformOperation.RunRelease> tasks,
+            List<Requirement> needs) {
         return new Desired(
                 platform,
                 address,
@@ -197,7 +209,7 @@ public record Desired(
                 alerts,
                 files,
                 artifacts,
-                requirements,
+                needs,
                 commands,
                 secrets);
     }

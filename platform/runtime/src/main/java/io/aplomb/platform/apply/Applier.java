@@ -331,7 +331,8 @@ public final class Applier {
         cluster.local().update(RunValue.REVISIONS, known -> known.with(revision));
         cluster.local().update(RunValue.ROLLBACK, _ -> Rollback.NONE);
         new Definitions(cluster).removeFormerSecrets();
-        if (!plan.changes().isEmpty()) {
+        // No resource names the builds of a partial plan, in which the masking commands run.
+        if (!plan.changes().isEmpty() && !plan.isPartial()) {
             changes().prune(before);
         }
     }

@@ -176,7 +176,8 @@ public record PlatformCommands(
                         compile(source, requireOwnSite(source)),
                         isInLab(),
                         PlatformSpec.choice(command));
-        Desired desired = selection.desired();
+        Desired desired =
+                selection.desired().withoutRequirementsOf(command.list(PlatformSpec.INSTALLING));
         Observed observed = new Observer(cluster).observe(desired);
         for (String machine : new TreeSet<>(observed.machines().keySet())) {
             if (!Backlog.isOffline(observed.snapshot(), machine)) {

@@ -64,6 +64,9 @@ public final class PlatformSpec {
     /** The internal option that names the archive of a refresh. */
     public static final String DATA = "--data";
 
+    /** The internal option that names the machines whose packages {@code apply} would install. */
+    static final String INSTALLING = "--installing";
+
     /** The internal option that names the copy of the files that {@code ssh} has brought. */
     static final String BUNDLE = "--bundle";
 

@@ -145,7 +145,11 @@ public record SshTarget(Map<String, String> environment, PrintStream out, PrintS
             RemoteSite site = examine(desired);
             boolean _ = printInstallations(site);
             if (site.coordinator().hasDaemon()) {
-                code = Math.max(code, transfer.run(site.coordinator().ssh()));
+                FileTransfer remote = transfer;
+                for (Installation each : site.installations()) {
+                    remote = remote.with(PlatformSpec.INSTALLING + "=" + each.machine().name());
+                }
+                code = Math.max(code, remote.run(site.coordinator().ssh()));
             } else {
                 Plan plan = Plan.of(desired, Observed.nothing(""), false);
                 out.print("\n" + PlanText.of(platform, plan, PlatformSpec.shown(command, desired)));

@@ -163,6 +163,15 @@ class RebuildTest {
                         "run web.release",
                         "run web.mask");
         assertThat(Instance.all(new Observer(cluster).cib())).isEmpty();
+        Source source = Source.read(directory.resolve("platform.yaml").toString());
+        String place =
+                source.compile(source.contents().main())
+                        .masks()
+                        .getFirst()
+                        .parameters()
+                        .get("directory");
+        assertThat(cluster.releases)
+                .anyMatch(each -> place.contains(each.substring("n1 ".length())));
     }
 
     @Test

@@ -268,6 +268,18 @@ class SshTargetTest {
     }
 
     @Test
+    void plan_tellsTheNodeWhoseMissingPackagesAreNoObstacle() throws IOException {
+        Files.writeString(directory.resolve("n1"), "name n1\nhas python3\n" + RUNNING);
+        Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
+
+        assertThat(run("plan", file.toString())).as(printed()).isZero();
+        assertThat(directory.resolve("calls"))
+                .content()
+                .contains("--installing=n2")
+                .doesNotContain("=n1");
+    }
+
+    @Test
     void rebuild_sendsTheKeyAndThePlatformFile() throws IOException {
         Files.writeString(directory.resolve("n1"), "name n1\nhas python3\n" + RUNNING);
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\nhas python3\n" + RUNNING);
