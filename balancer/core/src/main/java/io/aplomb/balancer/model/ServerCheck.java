@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param interMs the check interval while the server is up
  * @param fastInterMs the interval during a state transition, 0 for interMs
  * @param downInterMs the interval while the server is down, 0 for interMs
+ * @param maxInterMs the interval to which slow checks can raise interMs, 0 if they do not
  * @param rise the successes needed to mark it up
  * @param fall the failures needed to mark it down
  * @param overTls whether the check uses TLS: {@code check-ssl}, or implied by {@code ssl} if
@@ -31,6 +32,7 @@ public record ServerCheck(
         long interMs,
         long fastInterMs,
         long downInterMs,
+        long maxInterMs,
         int rise,
         int fall,
         boolean overTls,

@@ -302,6 +302,7 @@ final class LoadedTlsContextsTest {
                         2000,
                         0,
                         0,
+                        0,
                         2,
                         3,
                         false,

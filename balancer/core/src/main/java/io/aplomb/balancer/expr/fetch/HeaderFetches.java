@@ -72,7 +72,8 @@ final class HeaderFetches {
         count(table, Direction.RESPONSE, true, "res.hdr_cnt", "shdr_cnt");
         count(table, Direction.REQUEST, false, "req.fhdr_cnt");
         count(table, Direction.RESPONSE, false, "res.fhdr_cnt");
-        list(table);
+        list(table, Direction.REQUEST, "req.fhdr_list");
+        list(table, Direction.RESPONSE, "res.fhdr_list");
         for (Direction direction : new Direction[] {Direction.REQUEST, Direction.RESPONSE}) {
             allHeaders(table, direction);
         }
@@ -165,19 +166,19 @@ final class HeaderFetches {
     }
 
     /**
-     * Registers {@code req.fhdr_list}, which joins all lines of a header into one list (RFC 9110
-     * section 5.3; for cookies, RFC 9113 section 8.2.3).
+     * Registers a fetch that joins all lines of a header into one list (RFC 9110 section 5.3; for
+     * cookies, RFC 9113 section 8.2.3).
      */
-    private static void list(FetchTable table) {
-        table.fetch("req.fhdr_list")
+    private static void list(FetchTable table, Direction direction, String name) {
+        table.fetch(name)
                 .takes(NAME)
-                .reads(Direction.REQUEST.head)
+                .reads(direction.head)
                 .compiledBy(arguments -> {
                     FieldName field = fieldName(arguments);
                     String separator =
                             arguments.text(0, "").equalsIgnoreCase("cookie") ? "; " : ", ";
                     return context -> {
-                        HttpHead head = Direction.REQUEST.head(context);
+                        HttpHead head = direction.head(context);
                         return head == null ? null : joined(head, field, separator);
                     };
                 });

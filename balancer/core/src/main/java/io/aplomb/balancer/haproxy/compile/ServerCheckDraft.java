@@ -22,6 +22,7 @@ final class ServerCheckDraft {
     long interMs = 2_000;
     long fastInterMs;
     long downInterMs;
+    long maxInterMs;
     int rise = 2;
     int fall = 3;
 
@@ -69,6 +70,7 @@ final class ServerCheckDraft {
         copy.interMs = interMs;
         copy.fastInterMs = fastInterMs;
         copy.downInterMs = downInterMs;
+        copy.maxInterMs = maxInterMs;
         copy.rise = rise;
         copy.fall = fall;
         copy.overTls = overTls;
@@ -110,6 +112,7 @@ final class ServerCheckDraft {
                 interMs,
                 fastInterMs,
                 downInterMs,
+                maxInterMs,
                 rise,
                 fall,
                 tls,

@@ -92,6 +92,7 @@ final class ServerCheckParameters {
         registry.on("inter", (line, server) -> server.check.interMs = interval(line));
         registry.on("fastinter", (line, server) -> server.check.fastInterMs = interval(line));
         registry.on("downinter", (line, server) -> server.check.downInterMs = interval(line));
+        registry.on("max-inter", (line, server) -> server.check.maxInterMs = interval(line));
         registry.on(
                 "rise",
                 (line, server) -> server.check.rise = line.integer("a count", 1, MAX_COUNT));

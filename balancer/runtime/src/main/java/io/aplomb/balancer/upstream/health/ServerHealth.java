@@ -27,6 +27,9 @@ public final class ServerHealth {
      */
     static final int RAMP_STEPS = 16;
 
+    /** With {@code max-inter}, the checks keep a server busy for one part in this many. */
+    private static final int IDLE_FACTOR = 20;
+
     private final HealthSettings settings;
     private final RiseFallCounter check;
     private final RiseFallCounter agent;
@@ -35,6 +38,10 @@ public final class ServerHealth {
     private int consecutiveErrors;
     private long failedChecks;
     private long errorLimitsReached;
+    private long lastCheckMs;
+
+    /** The shorter of the last two durations, so that one slow check delays none. */
+    private long usualCheckMs;
 
     /** Creates the initial state of a server. */
     public ServerHealth(HealthSettings settings, long nowMs) {
@@ -175,8 +182,8 @@ public final class ServerHealth {
     }
 
     /**
-     * Returns the delay until the next check: {@code inter}, {@code fastinter} during a transition,
-     * or {@code downinter} while down.
+     * Returns the delay until the next check: from {@code inter} to {@code max-inter}, {@code
+     * fastinter} during a transition, or {@code downinter} while down.
      *
      * @param spreadPercent {@code spread-checks}, 0 to 50
      * @param random a value from 0 to 1 that determines the jitter
@@ -184,7 +191,10 @@ public final class ServerHealth {
     public long nextCheckDelayMs(int spreadPercent, double random) {
         ServerCheck checks = settings.check();
         int health = check.health();
-        long delayMs = checks.interMs();
+        long delayMs =
+                Math.max(
+                        checks.interMs(),
+                        Math.min(checks.maxInterMs(), IDLE_FACTOR * usualCheckMs));
         if (health == 0 && checks.downInterMs() > 0) {
             delayMs = checks.downInterMs();
         } else if (health != 0 && health != check.maxHealth() && checks.fastInterMs() > 0) {
@@ -235,6 +245,8 @@ public final class ServerHealth {
             check.aborted();
             return List.of();
         }
+        usualCheckMs = Math.min(lastCheckMs, result.durationMs());
+        lastCheckMs = result.status().hasCode() ? result.durationMs() : 0;
         var effects = new ArrayList<HealthEffect>();
         count(check, result, effects);
         applyVerdict(check, result, effects, nowMs);

@@ -286,6 +286,7 @@ class ServerAgentTest {
                 2_000,
                 0,
                 0,
+                0,
                 2,
                 3,
                 false,

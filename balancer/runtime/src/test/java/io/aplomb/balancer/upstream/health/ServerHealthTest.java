@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.balancer.model.ServerCheck;
 import io.aplomb.balancer.upstream.health.HealthEffect.Severity;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -242,6 +243,17 @@ class ServerHealthTest {
     }
 
     @Test
+    void interval_growsWithTheDurationOfTwoChecks() {
+        List<Long> delaysMs = new ArrayList<>();
+        for (long durationMs : new long[] {5, 300, 200, 900, 900, 5}) {
+            health.checkEnded(new CheckResult(OK.status(), 200, durationMs, ""), 0);
+            delaysMs.add(health.nextCheckDelayMs(0, 0));
+        }
+
+        assertThat(delaysMs).containsExactly(2_000L, 2_000L, 4_000L, 4_000L, 10_000L, 2_000L);
+    }
+
+    @Test
     void interval_dependsOnTheState() {
         assertThat(health.nextCheckDelayMs(0, 0.9)).as("not yet known").isEqualTo(500);
         health.checkEnded(OK, 0);
@@ -449,6 +461,7 @@ class ServerHealthTest {
                 2_000,
                 500,
                 5_000,
+                10_000,
                 2,
                 3,
                 false,
