@@ -33,6 +33,10 @@ record TomcatParameters(
 
     private static final String ALL_ADDRESSES = "0.0.0.0";
 
+    /** The expression for the proxies whose forwarding headers Tomcat believes. */
+    private static final String PRIVATE_ADDRESSES =
+            "(10|127|169[.]254|192[.]168|172[.](1[6-9]|2[0-9]|3[01])|100[.](6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))[.].*|0:0:0:0:0:0:0:1|::1|(f[cd][0-9a-f]|fe[89ab])[0-9a-f]:.*";
+
     /** Listen address and port. */
     record Listener(String address, int port) {
 
@@ -60,6 +64,7 @@ record TomcatParameters(
         List<String> options = new ArrayList<>();
         options.add("-Daplomb.address=" + listener.address());
         options.add("-Daplomb.port=" + listener.port());
+        options.add("-Daplomb.proxies=" + PRIVATE_ADDRESSES);
         options.add("-DjvmRoute=" + call.parameter("route", call.resource()));
         options.addAll(ShellTokenizer.of(call.parameter("java_opts", "")));
         return new TomcatParameters(

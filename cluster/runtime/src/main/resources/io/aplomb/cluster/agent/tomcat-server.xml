@@ -14,8 +14,8 @@
                 <Realm className="org.apache.catalina.realm.UserDatabaseRealm" resourceName="UserDatabase"/>
             </Realm>
             <Host name="localhost" appBase="webapps" unpackWARs="true" autoDeploy="false">
-                <!-- Takes the client address and protocol from the headers of a load balancer on a private network. -->
-                <Valve className="org.apache.catalina.valves.RemoteIpValve" protocolHeader="x-forwarded-proto"/>
+                <!-- Takes the client address and protocol from the headers of a load balancer. By default, only private addresses are believed. -->
+                <Valve className="org.apache.catalina.valves.RemoteIpValve" protocolHeader="x-forwarded-proto" internalProxies="${aplomb.proxies}"/>
                 <Valve className="org.apache.catalina.valves.AccessLogValve" directory="logs" prefix="access." suffix=".log" pattern="combined" requestAttributesEnabled="true" maxDays="14"/>
             </Host>
         </Engine>

@@ -122,7 +122,13 @@ record AgentCall(
             parameters.put("context", application.routing().path());
         }
         tomcat.javaHome().ifPresent(path -> parameters.put("java_home", path));
-        tomcat.javaOptions().ifPresent(options -> parameters.put("java_opts", options));
+        // A generated entry replaces the forwarding headers, and its machines can have any address.
+        if (platform.entry().balanced() && platform.entry().haproxy().isEmpty()) {
+            parameters.put("java_opts", "-Daplomb.proxies=.*");
+        }
+        tomcat.javaOptions()
+                .ifPresent(
+                        options -> parameters.merge("java_opts", options, (a, b) -> a + " " + b));
         return parameters;
     }
 

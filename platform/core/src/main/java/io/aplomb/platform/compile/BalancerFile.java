@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,6 +25,22 @@ public record BalancerFile(String text) {
     /** Returns whether {@link BalancerText} has routed requests to an application in it. */
     public boolean routes(String application) {
         return text.startsWith(Desired.MARKER) && text.contains("\nbackend " + application + "\n");
+    }
+
+    /** Returns a copy whose checks of an application only connect, and so request no page. */
+    public BalancerFile withoutHealthPage(String application) {
+        if (!routes(application)) {
+            return this;
+        }
+        return new BalancerFile(
+                Pattern.compile("\nbackend " + Pattern.quote(application) + "(\n .*)*+")
+                        .matcher(text)
+                        .replaceFirst(backend ->
+                                Matcher.quoteReplacement(
+                                        backend.group()
+                                                .replaceAll(
+                                                        "\n +(option httpchk|http-check ).*",
+                                                        ""))));
     }
 
     /** Returns the host names of an application, which are {@code *} alone for all names. */

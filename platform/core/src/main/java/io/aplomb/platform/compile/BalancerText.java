@@ -135,6 +135,9 @@ record BalancerText(Platform platform) {
     /** Requests wait for a single instance while it starts on another machine. */
     static final String SINGLE_HOLD = "option hold 30s";
 
+    /** No other instance could take the requests of a slow one. */
+    private static final String SINGLE_CHECK = "timeout check 10s";
+
     /** Returns the line of a server that follows a single instance to its machine. */
     static String singleServer(Application application, int port) {
         String id = Instance.singleId(application.name());
@@ -345,7 +348,9 @@ record BalancerText(Platform platform) {
         Application.Routing routing = application.routing();
         List<String> lines =
                 new ArrayList<>(
-                        application.single() ? List.of(SINGLE_HOLD) : balancing(application));
+                        application.single()
+                                ? List.of(SINGLE_HOLD, SINGLE_CHECK)
+                                : balancing(application));
         routing.sessionCookie()
                 .filter(_ -> !application.single())
                 .ifPresent(name -> lines.add("cookie %s prefix nocache".formatted(name)));
@@ -429,7 +434,7 @@ record BalancerText(Platform platform) {
      * #CONNECT_MS}. Two checks then outlast a loss of all packets for 2 s.
      */
     private static String checks(int intervalS) {
-        return ("default-server check inter %dms fastinter 200ms downinter 500ms fall 2 rise 1"
+        return ("default-server check inter %dms max-inter 10s fastinter 200ms downinter 500ms fall 2 rise 1"
                         + " observe layer4 error-limit 1 on-error mark-down tcp-ut 5s")
                 .formatted(Math.max(intervalS * 1_000L, CONNECT_MS));
     }

@@ -164,6 +164,11 @@ public record Instance(
         return Definition.metaAttributes(definition.main()).getOrDefault(HOST, "localhost");
     }
 
+    /** Returns whether the health check of another instance requests the same page. */
+    public boolean hasCheckOf(Instance other) {
+        return target(health).equals(target(other.health)) && host().equals(other.host());
+    }
+
     /** Returns whether its clients use HTTPS. */
     public boolean isBehindTls() {
         return "https".equals(Definition.metaAttributes(definition.main()).get(SCHEME));

@@ -123,11 +123,11 @@ record RequestRules(RequestPolicy policy) {
 
     /**
      * An application confines uploaded pages with a policy that has {@code sandbox}. A browser
-     * enforces all policies of a response, so that one is added again.
+     * enforces all policies of a response, so the application's are then added again.
      */
     private static void keepSandbox(List<String> lines) {
         lines.addFirst(
-                "http-after-response set-var(txn.sandbox) res.fhdr(%1$s) if { res.fhdr(%1$s) -i -m reg '(^|[;,]) *sandbox( |[;,]|$)' }"
+                "http-after-response set-var(txn.sandbox) res.fhdr_list(%1$s) if { res.fhdr(%1$s) -i -m reg '(^|[;,]) *sandbox( |[;,]|$)' }"
                         .formatted(SECURITY_POLICY));
         lines.add(
                 "http-after-response add-header %s %%[var(txn.sandbox)] if { var(txn.sandbox) -m found }"

@@ -1,5 +1,6 @@
 package io.aplomb.platform.plan;
 
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.LogFiles;
 import io.aplomb.platform.compile.MaintenancePages;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
@@ -81,6 +83,24 @@ final class FileSteps {
                                             + (text.isEmpty() ? desired.accessRing(machine) : "")
                                             + route;
                     return ValkeyRoutes.copied(valkey, routed);
+                },
+                false);
+    }
+
+    /**
+     * No page suits both versions of an application whose health check changes. So the balancers
+     * only connect until {@link #balancers}, and each new instance is checked as it starts.
+     */
+    void suspendHealthPages(Set<String> applications) {
+        configure(
+                Desired.HAPROXY,
+                desired.platform().entry().balancers(),
+                machine -> {
+                    BalancerFile file = new BalancerFile(current(machine, Desired.HAPROXY));
+                    for (String application : applications) {
+                        file = file.withoutHealthPage(application);
+                    }
+                    return file.text();
                 },
                 false);
     }

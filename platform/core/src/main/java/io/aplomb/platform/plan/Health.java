@@ -77,6 +77,23 @@ public final class Health {
         return !servers.isEmpty() && servers.stream().allMatch(Server::isUp);
     }
 
+    /** Returns why an application cannot serve, if all its instances fail on all balancers. */
+    public static Optional<String> failedChecks(
+            PlatformSnapshot snapshot, List<Instance> instances) {
+        List<Server> servers =
+                instances.stream().flatMap(each -> servers(snapshot, each).stream()).toList();
+        if (servers.isEmpty()
+                || !servers.stream().allMatch(each -> each.status().status().startsWith("DOWN"))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "%s has started, but its page %s fails the checks of the balancers (%s); if it is slow, name a faster one in 'health'"
+                        .formatted(
+                                instances.getFirst().application(),
+                                Instance.target(instances.getFirst().health()),
+                                servers.getFirst().status().check()));
+    }
+
     /** Returns whether the cluster runs applications, which a standby site does not. */
     public static boolean isActive(PlatformSnapshot snapshot) {
         return cluster(snapshot)

@@ -60,6 +60,18 @@ final class InstanceSteps {
                 .forEach(this::replace);
     }
 
+    /** Returns the applications with an instance that restarts for another health check. */
+    Set<String> withChangedChecks() {
+        Set<String> names = new TreeSet<>();
+        for (Instance each : draft.desired.instances()) {
+            Instance old = known.get(each.id());
+            if (running && old != null && !old.hasCheckOf(each)) {
+                names.add(each.application());
+            }
+        }
+        return names;
+    }
+
     private boolean isInterrupted(Instance instance) {
         return isPending(instance) && !isAway(instance);
     }

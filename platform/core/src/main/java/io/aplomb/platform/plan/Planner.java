@@ -129,6 +129,7 @@ final class Planner {
         deployment.consumers();
         draft.upload(Artifact::isForBackup);
         if (platform.entry().balanced()) {
+            files.suspendHealthPages(instances.withChangedChecks());
             instances.startAndReplace();
             // A balancer orders its certificate at once, and the authority calls the address.
             boolean addressFirst =

@@ -7,7 +7,9 @@ import io.aplomb.cluster.cib.CibWriter;
 import io.aplomb.platform.compile.Artifact;
 import io.aplomb.platform.compile.DataOperations;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.compile.Instance;
 import io.aplomb.platform.plan.Backlog;
+import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.Observed;
 import io.aplomb.platform.plan.Revision;
 import io.aplomb.platform.plan.Rollback;
@@ -15,8 +17,10 @@ import io.aplomb.platform.plan.RunValue;
 import io.aplomb.platform.plan.Step;
 import io.aplomb.platform.plan.Undo;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -29,6 +33,8 @@ record Changes(
         Desired desired,
         Applier.Options options,
         Consumer<String> out) {
+    private static final Duration SERVING_LIMIT = Duration.ofSeconds(60);
+
     /** The failure of a step, with the state in which the run has left the platform. */
     static final class Failure extends IOException {
         private static final long serialVersionUID = 1;
@@ -100,6 +106,7 @@ record Changes(
                 running.begin(step);
             }
             running.awaitAll();
+            awaitServing(rebuilding ? List.of() : steps);
         } catch (IOException failed) {
             // The rollback may stop the balancers.
             String reason = failed.getMessage() + bugsSince(beganMs);
@@ -108,6 +115,23 @@ record Changes(
                             ? rollBack(before, steps.get(begun - 1))
                             : withoutRollback(rebuilding);
             throw new Failure(reason, outcome, failed);
+        }
+    }
+
+    /** A new instance has answered one check, but the balancers send many. */
+    private void awaitServing(List<Step> steps) throws IOException, InterruptedException {
+        Set<String> started = new TreeSet<>();
+        for (Step step : steps) {
+            if (step instanceof Step.Start(Instance instance)) {
+                started.add(instance.application());
+            }
+        }
+        for (String name : started) {
+            List<Instance> instances =
+                    desired.instances().stream()
+                            .filter(each -> each.application().equals(name) && !each.isFileServer())
+                            .toList();
+            cluster.await(SERVING_LIMIT, () -> Health.failedChecks(cluster.snapshot(), instances));
         }
     }
 

@@ -66,7 +66,7 @@ record InitSource(Path source, Path home) implements ProjectFiles {
                         """
                         %s has no Compose file, and none of these: %s
                           name a project's directory with --from; or write a Procfile with the line 'web: COMMAND';
-                          or edit a file yourself: aplomb init --template small\
+                          or edit a file yourself: aplomb init --template small; the template 'full' has a web archive\
                         """
                                 .formatted(source, String.join(", ", Project.frameworks()))));
     }

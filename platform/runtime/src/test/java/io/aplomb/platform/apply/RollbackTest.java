@@ -43,6 +43,24 @@ class RollbackTest {
     }
 
     @Test
+    void healthPage_canMove_andReturnsWithAFailedRelease() throws Exception {
+        String moved = FILE.replace("./server", "./strict, health: /up");
+        platform.apply(moved);
+        platform.assertConverged(moved);
+        assertThat(cluster.balancerText("n1")).contains("option httpchk", " uri /up ");
+
+        assertThatThrownBy(() -> platform.apply(FILE.replace("./server", "./broken, health: /b")))
+                .hasMessageContaining("have been rolled back");
+        platform.assertConverged(moved);
+    }
+
+    @Test
+    void application_thatFailsOnlyTheChecksOfTheBalancers_failsItsFirstApply(@TempDir Path other) {
+        assertThatThrownBy(() -> new FakePlatform(other, FILE.replace("./server", "./slow")))
+                .hasMessageContaining("web has started, but its page / fails the checks");
+    }
+
+    @Test
     void newAddress_needsConfirmation_andIsRefusedIfAHostUsesIt() throws Exception {
         String moved = FILE.replace("2.100", "2.101");
         assertThatThrownBy(() -> platform.apply(moved))

@@ -241,7 +241,7 @@ class RequestRulesTest {
         assertThat(get(SHOP, "/%65mbed/a", "")).contains(policy).doesNotContain(": DENY");
         assertThat(get(SHOP, "/%65mbed/a", "")).contains(policy, "\nage:").doesNotContain(": DENY");
         assertThat(get(SHOP, "/upload.html", ""))
-                .contains(policy, "content-security-policy: img-src *; sandbox\r");
+                .contains(policy, "content-security-policy: img-src *; sandbox, font-src *\r");
         assertThat(get(SHOP, "/config", "")).contains(" 403 ", policy);
         assertThat(get(SHOP, "/assets/a.css", "")).contains(": SAMEORIGIN", "expires: never");
         assertThat(get(SHOP, "/assets/b.css", "")).contains(": SAMEORIGIN").doesNotContain("never");
@@ -455,7 +455,10 @@ class RequestRulesTest {
                         fields.add(
                                 "ETag",
                                 "\"%s\"".formatted(exchange.getRequestHeaders().get("X-Api-Key")));
-                case "/upload.html" -> fields.add("Content-Security-Policy", "img-src *; sandbox");
+                case "/upload.html" ->
+                        fields.put(
+                                "Content-Security-Policy",
+                                List.of("img-src *; sandbox", "font-src *"));
                 case "/port" -> {}
                 default -> fields.add("Cache-Control", "max-age=60");
             }
