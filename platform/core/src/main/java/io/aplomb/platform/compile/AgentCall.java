@@ -122,8 +122,10 @@ record AgentCall(
             parameters.put("context", application.routing().path());
         }
         tomcat.javaHome().ifPresent(path -> parameters.put("java_home", path));
-        // A generated entry replaces the forwarding headers, and its machines can have any address.
-        if (platform.entry().balanced() && platform.entry().haproxy().isEmpty()) {
+        // A generated entry replaces the forwarding headers, and the firewall admits no stranger.
+        if (platform.entry().balanced()
+                && platform.entry().haproxy().isEmpty()
+                && NetworkPolicy.of(platform).firewall()) {
             parameters.put("java_opts", "-Daplomb.proxies=.*");
         }
         tomcat.javaOptions()

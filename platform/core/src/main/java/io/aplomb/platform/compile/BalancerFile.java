@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What an installed or planned haproxy.cfg offers to clients. It is the only record of the entry
@@ -18,6 +20,8 @@ public record BalancerFile(String text) {
     /** The name of the ACL with the clients of a staging platform. */
     static final String STAGING_CLIENT = "staging.client";
 
+    private static final Pattern PAGE_CHECK = Pattern.compile("\n +(option httpchk|http-check ).*");
+
     private static final Pattern DATA_ROUTE =
             Pattern.compile(
                     "bind 127\\.0\\.0\\.1:(\\d{1,5})\n +server primary (\\S+)\\.promoted\\.aplomb:(\\d{1,5})");
@@ -27,20 +31,42 @@ public record BalancerFile(String text) {
         return text.startsWith(Desired.MARKER) && text.contains("\nbackend " + application + "\n");
     }
 
-    /** Returns a copy whose checks of an application only connect, and so request no page. */
+    /** Returns whether its checks of an application only connect, and so request no page. */
+    public boolean lacksHealthPage(String application) {
+        return routes(application) && !PAGE_CHECK.matcher(backend(application)).find();
+    }
+
+    /** Returns a copy that {@link #lacksHealthPage}. */
     public BalancerFile withoutHealthPage(String application) {
-        if (!routes(application)) {
+        return withBackend(application, PAGE_CHECK.matcher(backend(application)).replaceAll(""));
+    }
+
+    /** Returns a copy with the health page of another file, if this one lacks it. */
+    public BalancerFile withHealthPage(String application, BalancerFile other) {
+        if (!lacksHealthPage(application)) {
             return this;
         }
-        return new BalancerFile(
-                Pattern.compile("\nbackend " + Pattern.quote(application) + "(\n .*)*+")
-                        .matcher(text)
-                        .replaceFirst(backend ->
-                                Matcher.quoteReplacement(
-                                        backend.group()
-                                                .replaceAll(
-                                                        "\n +(option httpchk|http-check ).*",
-                                                        ""))));
+        String lines =
+                PAGE_CHECK
+                        .matcher(other.backend(application))
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining());
+        String next = "\n    default-server ";
+        return withBackend(application, backend(application).replace(next, lines + next));
+    }
+
+    private String backend(String application) {
+        Matcher section =
+                Pattern.compile("\nbackend " + Pattern.quote(application) + "(\n .*)++")
+                        .matcher(text);
+        return routes(application) && section.find() ? section.group() : "";
+    }
+
+    private BalancerFile withBackend(String application, String section) {
+        return routes(application)
+                ? new BalancerFile(text.replace(backend(application), section))
+                : this;
     }
 
     /** Returns the host names of an application, which are {@code *} alone for all names. */

@@ -135,8 +135,7 @@ record BalancerText(Platform platform) {
     /** Requests wait for a single instance while it starts on another machine. */
     static final String SINGLE_HOLD = "option hold 30s";
 
-    /** No other instance could take the requests of a slow one. */
-    private static final String SINGLE_CHECK = "timeout check 10s";
+    private static final String SINGLE_CHECK = "timeout check " + Instance.SINGLE_CHECK_S + "s";
 
     /** Returns the line of a server that follows a single instance to its machine. */
     static String singleServer(Application application, int port) {

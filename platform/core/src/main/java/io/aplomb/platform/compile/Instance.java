@@ -22,6 +22,12 @@ import java.util.TreeMap;
  */
 public record Instance(
         Definition definition, String application, String machine, URI health, int startTimeoutS) {
+    /**
+     * The time for the health page of a single instance, whose requests no other could take. A
+     * check must end within the 10 s of a call between two machines.
+     */
+    public static final int SINGLE_CHECK_S = 7;
+
     static final String APPLICATION = FormerSecrets.APPLICATION;
     static final String DATABASE = "platform-database";
     static final String HOST = "platform-host";

@@ -46,7 +46,7 @@ record WritableReader(YamlReader yaml, Value application) {
             String path = normalized(item.text());
             if (!WritablePaths.contains(root, path)
                     || application.pairs("environment").values().stream()
-                            .noneMatch(value -> (value + "/").contains("${FILES}/" + path + "/"))) {
+                            .noneMatch(value -> leadsTo(value, path))) {
                 continue;
             }
             String below =
@@ -56,24 +56,32 @@ record WritableReader(YamlReader yaml, Value application) {
                     && Stream.concat(
                                     application.texts("deny").stream(),
                                     application.pairs("static").keySet().stream())
-                            .noneMatch(prefix -> WritablePaths.contains(prefix, url))) {
+                            .noneMatch(prefix ->
+                                    WritablePaths.contains(
+                                            prefix.replaceFirst("/?\\*?$", ""), url))) {
                 yaml.error(
                         item.at(),
-                        "%s is in the document root, so any client could read its files"
-                                .formatted(path),
+                        "%s is in the document root, whose files are public".formatted(path),
                         "to keep them private, add %1$s to 'deny'; to publish them, add 'static: {%1$s: %2$s}'"
                                 .formatted(url, path));
             }
         }
     }
 
-    /** Tomcat serves all of a web archive but WEB-INF, also a directory that is linked into it. */
+    private static boolean leadsTo(String value, String directory) {
+        return value.matches("\\$\\{FILES}/?")
+                || (value + "/").contains("${FILES}/" + directory + "/");
+    }
+
+    /**
+     * Tomcat serves a web archive but for two directories, also a directory that is linked into it.
+     */
     private void checkPublic(Value tomcat, List<String> shared) {
         List<String> published =
                 tomcat.texts("public").stream().map(WritableReader::normalized).toList();
         for (Value item : application.items(SHARED)) {
             String path = normalized(item.text());
-            if (!WritablePaths.contains("WEB-INF", path) && !published.contains(path)) {
+            if (!path.matches("(WEB|META)-INF(/.*)?") && !published.contains(path)) {
                 yaml.error(
                         item.at(),
                         "Tomcat would send the files in %s to any client".formatted(path),

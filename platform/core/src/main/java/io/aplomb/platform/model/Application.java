@@ -82,6 +82,11 @@ public record Application(
             return Stream.concat(hosts.stream(), policy.redirectedHosts().stream()).toList();
         }
 
+        private Routing withHealthPage(String page) {
+            HealthCheck check = new HealthCheck(page, health.port(), health.intervalS());
+            return new Routing(hosts, path, check, sessionCookie, eject, compareErrors, policy);
+        }
+
         /** Returns whether a name, or every name of a wildcard, is served or redirected. */
         public boolean answers(String host) {
             String name = host.toLowerCase(Locale.ROOT);
@@ -155,7 +160,7 @@ public record Application(
                 instances,
                 single,
                 tcp,
-                routing,
+                routing.withHealthPage(earlier.routing.health().path()),
                 earlier.startTimeoutS,
                 earlier.stopTimeoutS,
                 deployment.returnedTo(earlier.deployment));

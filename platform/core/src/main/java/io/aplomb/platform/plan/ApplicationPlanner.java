@@ -24,7 +24,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
         deployment.release();
         deployment.consumers();
         draft.upload(Artifact::isForBackup);
-        new InstanceSteps(draft).startAndReplace();
+        replaceInstances(draft);
         deployment.others();
         new DirectorySteps(draft).afterRollout();
         share(draft);
@@ -48,7 +48,7 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
     public Plan rollback() {
         Draft draft = begin();
         DeploymentSteps deployment = new DeploymentSteps(draft);
-        new InstanceSteps(draft).startAndReplace();
+        replaceInstances(draft);
         draft.changes.removeIf(Step.CompareErrors.class::isInstance);
         deployment.others();
         deployment.consumers();
@@ -64,6 +64,14 @@ public record ApplicationPlanner(String application, Desired desired, Observed o
         new DeploymentSteps(draft).build();
         new DirectorySteps(draft).beforeRollout();
         return draft;
+    }
+
+    private void replaceInstances(Draft draft) {
+        InstanceSteps instances = new InstanceSteps(draft);
+        FileSteps files = new FileSteps(draft);
+        files.suspendHealthPages(instances.withChangedChecks());
+        instances.startAndReplace();
+        files.resumeHealthPage(application);
     }
 
     private void share(Draft draft) {

@@ -89,7 +89,7 @@ final class FileSteps {
 
     /**
      * No page suits both versions of an application whose health check changes. So the balancers
-     * only connect until {@link #balancers}, and each new instance is checked as it starts.
+     * only connect until they get the new page, and each new instance is checked as it starts.
      */
     void suspendHealthPages(Set<String> applications) {
         configure(
@@ -102,6 +102,20 @@ final class FileSteps {
                     }
                     return file.text();
                 },
+                false);
+    }
+
+    /** Ends the suspension for one application, also that of an interrupted run. */
+    void resumeHealthPage(String application) {
+        configure(
+                Desired.HAPROXY,
+                desired.platform().entry().balancers(),
+                machine ->
+                        new BalancerFile(current(machine, Desired.HAPROXY))
+                                .withHealthPage(
+                                        application,
+                                        new BalancerFile(desired.file(machine, Desired.HAPROXY)))
+                                .text(),
                 false);
     }
 

@@ -46,6 +46,10 @@ public final class Health {
             return status.status().equals("UP") || status.status().equals("no check");
         }
 
+        private boolean isUnproven() {
+            return status.status().startsWith("DOWN") || (isUp() && status.awaitsFirstCheck());
+        }
+
         /** Returns whether it gets no requests, and has finished those that it had. */
         public boolean isDrained() {
             return status.status().startsWith("MAINT")
@@ -82,8 +86,7 @@ public final class Health {
             PlatformSnapshot snapshot, List<Instance> instances) {
         List<Server> servers =
                 instances.stream().flatMap(each -> servers(snapshot, each).stream()).toList();
-        if (servers.isEmpty()
-                || !servers.stream().allMatch(each -> each.status().status().startsWith("DOWN"))) {
+        if (servers.isEmpty() || !servers.stream().allMatch(Server::isUnproven)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -137,6 +137,7 @@ class ProjectTest {
                     Node.js     | .nvmrc           | v24.1.0                       | 'node >= 24.1'  # .nvmrc:1
                     Node.js     | .env             | A=b\\nPORT=1\\nSTRIPE_KEY=k   | 'environment': A, STRIPE_KEY
                     Node.js     | Procfile         | web: A=b node x.js            | command: env A=b node x.js  # Procfile:1
+                    Next.js     | .env             | DATABASE_URL=postgres://a/b   | engine: postgresql  # .env:1
                     Django      | .python-version  | 3.12                          | python3 >= 3.12
                     Django      | uv.lock          | ``                            | uv sync --frozen
                     Django      | shop/settings.py | \\n'django.db.backends.mysql' | engine: mariadb  # shop/settings.py:2

@@ -28,6 +28,7 @@ import io.aplomb.platform.release.HashCache;
 import io.aplomb.platform.release.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -141,7 +143,9 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         Revision last = lastRevision();
         Application application = application(last);
         Artifact present = files();
-        FileList files = FileList.scan(tree, HashCache.none());
+        Platform site = last.site(self()).orElseThrow();
+        FileList files =
+                FileList.scan(tree, HashCache.none()).without(certificate(site, present, tree));
         HtaccessFiles rules = new HtaccessFiles(application, files);
         rules.require();
         Stream.concat(files.warnings().stream(), rules.warnings().stream())
@@ -150,7 +154,6 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
                 new HashSet<>(Set.of(Source.artifact(present.source(), files, present.reader())));
         Map<String, Archive> archives =
                 new HashMap<>(Map.of(present.source(), Archive.of(files, present.reader())));
-        Platform site = last.site(self()).orElseThrow();
         requireOwn(site, present);
         for (Artifact bundle :
                 last.files().artifacts().stream().filter(Artifact::isForBackup).toList()) {
@@ -197,6 +200,17 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
                 plan.changes().isEmpty()
                         ? "No changes: %s has these files.".formatted(name)
                         : "Released %s.".formatted(name));
+    }
+
+    /** Returns the place that the entry's certificate would have in other files of a copy. */
+    private static Set<Path> certificate(Platform site, Artifact copy, SourceTree tree) {
+        Path source = Path.of(copy.source()).normalize();
+        return site.entry().certificate().stream()
+                .map(name -> Path.of(name).normalize())
+                .filter(file ->
+                        source.toString().isEmpty() ? !file.isAbsolute() : file.startsWith(source))
+                .map(file -> tree.path().resolve(source.relativize(file)).normalize())
+                .collect(Collectors.toSet());
     }
 
     /** The next rebuild would give these files to every application that names their path. */

@@ -106,7 +106,7 @@ record Changes(
                 running.begin(step);
             }
             running.awaitAll();
-            awaitServing(rebuilding ? List.of() : steps);
+            awaitServing(before, rebuilding ? List.of() : steps);
         } catch (IOException failed) {
             // The rollback may stop the balancers.
             String reason = failed.getMessage() + bugsSince(beganMs);
@@ -119,10 +119,12 @@ record Changes(
     }
 
     /** A new instance has answered one check, but the balancers send many. */
-    private void awaitServing(List<Step> steps) throws IOException, InterruptedException {
+    private void awaitServing(Observed before, List<Step> steps)
+            throws IOException, InterruptedException {
         Set<String> started = new TreeSet<>();
         for (Step step : steps) {
-            if (step instanceof Step.Start(Instance instance)) {
+            if (step instanceof Step.Start(Instance instance)
+                    && !Backlog.isAway(before.snapshot(), before.cib(), instance.machine())) {
                 started.add(instance.application());
             }
         }

@@ -1,5 +1,6 @@
 package io.aplomb.platform.node;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.host.account.SystemAccount;
 import io.aplomb.host.file.AtomicFile;
 import io.aplomb.host.probe.Endpoint;
@@ -209,8 +210,9 @@ final class LocalSystem {
         String request =
                 "GET %s HTTP/1.1\r\n%sConnection: close\r\n\r\n"
                         .formatted(Instance.target(page), fields);
-        try (Socket socket =
-                Endpoint.of(page.getHost(), page.getPort(), CHECK_TIMEOUT_MS).connect()) {
+        boolean isSingle = page.getHost().equals(IpAddress.LOOPBACK_V4.toString());
+        int timeoutMs = isSingle ? 1_000 * Instance.SINGLE_CHECK_S : CHECK_TIMEOUT_MS;
+        try (Socket socket = Endpoint.of(page.getHost(), page.getPort(), timeoutMs).connect()) {
             int status = HttpProbe.fetchBody(socket, request).status();
             return status < BAD_REQUEST
                     ? Optional.empty()

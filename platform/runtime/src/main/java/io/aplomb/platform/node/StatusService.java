@@ -15,6 +15,7 @@ import io.aplomb.host.metrics.StatusServer;
 import io.aplomb.host.rpc.Json;
 import io.aplomb.host.rpc.Operation;
 import io.aplomb.host.rpc.Operations;
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Definition;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.Instance;
@@ -30,6 +31,7 @@ import io.aplomb.platform.usage.UsageReport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,12 +175,24 @@ public final class StatusService implements DaemonService {
         var _ = node.subscribeState(state -> listen(node, state, daemon));
     }
 
-    /** One node reports a rebuild or a restore that has not ended. */
+    /** One node reports a release, a rebuild or a restore that has not ended. */
     @Override
     public List<String> problems() {
         ClusterNode node = running;
         if (node == null || !node.self().equals(node.state().leader())) {
             return List.of();
+        }
+        Collection<String> files = ApplicationService.balancerFiles(node.state()).values();
+        for (String name :
+                Instance.all(node.state().cib()).stream()
+                        .map(Instance::application)
+                        .distinct()
+                        .toList()) {
+            if (files.stream().anyMatch(text -> new BalancerFile(text).lacksHealthPage(name))) {
+                return List.of(
+                        "the balancers request no health page of %s until its release has ended; if none is running, repeat: aplomb apply"
+                                .formatted(name));
+            }
         }
         if (Rebuild.isUnfinished(PlatformService.journal(node.state()))) {
             return List.of(

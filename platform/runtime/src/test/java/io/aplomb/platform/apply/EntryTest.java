@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.api.platform.ProxyStatus.CertificateOrder;
 import io.aplomb.platform.compile.Desired;
+import io.aplomb.platform.release.SourceTree;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +88,20 @@ class EntryTest {
                                 .entries())
                 .noneMatch(entry -> entry.path().endsWith("site.pem"))
                 .isNotEmpty();
+    }
+
+    @Test
+    void certificate_isNotReleasedByADeployEither() throws Exception {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("web")).resolve("site.pem"), PEM);
+        FakePlatform platform =
+                new FakePlatform(directory, file("tls: {certificate: web/site.pem}"));
+        List<String> printed = new ArrayList<>();
+
+        new ApplicationChange(platform.cluster, "web", printed::add)
+                .release(new SourceTree(directory.resolve("web"), "web", true), "ci", "");
+
+        assertThat(printed).containsExactly("No changes: web has these files.");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.aplomb.base.net.InternalPort;
+import io.aplomb.platform.compile.BalancerFile;
 import io.aplomb.platform.compile.Desired;
 import io.aplomb.platform.compile.NetworkPolicy;
 import io.aplomb.storage.backup.JobSpec;
@@ -15,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +54,31 @@ class RollbackTest {
         assertThatThrownBy(() -> platform.apply(FILE.replace("./server", "./broken, health: /b")))
                 .hasMessageContaining("have been rolled back");
         platform.assertConverged(moved);
+    }
+
+    @Test
+    void appRollback_returnsToTheFormerHealthPage_alsoAfterAnInterruptedApply() throws Exception {
+        String first = FILE.replace("./server", "./strict, health: /a");
+        platform.apply(first);
+        platform.release("two");
+        platform.apply(first.replace("health: /a", "health: /b"));
+
+        new Rollout(cluster, "web", _ -> {}).rollBack(Optional.empty());
+        assertThat(cluster.balancerText("n1")).contains(" uri /a ");
+
+        platform.release("three");
+        platform.afterLine =
+                line -> {
+                    if (line.contains("check web-n2")) {
+                        throw new IllegalStateException("killed");
+                    }
+                };
+        assertThatThrownBy(() -> platform.apply(first.replace("health: /a", "health: /c")))
+                .hasMessageContaining("killed");
+        assertThat(new BalancerFile(cluster.balancerText("n1")).lacksHealthPage("web")).isTrue();
+
+        new Rollout(cluster, "web", _ -> {}).rollBack(Optional.empty());
+        assertThat(cluster.balancerText("n1")).contains("option httpchk", " uri /a ");
     }
 
     @Test

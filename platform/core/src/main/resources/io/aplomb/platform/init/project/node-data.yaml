@@ -8,6 +8,13 @@ rules:
     database: postgresql
   - if: {package.json: '"(mysql2?|mariadb)"\s*:'}
     database: mariadb
+  # A framework can bring the driver.
+  - if: {.env .env.example: '^DATABASE_URL=["'']?postgres'}
+    unless: {$engine: ""}
+    database: postgresql
+  - if: {.env .env.example: '^DATABASE_URL=["'']?(mysql|mariadb)'}
+    unless: {$engine: ""}
+    database: mariadb
   - if: {package.json: '"(redis|ioredis|bull|bullmq)"\s*:'}
     valkey: true
   - if: {package.json: '"(mongoose|mongodb)"\s*:'}
