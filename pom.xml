@@ -4,7 +4,7 @@
 
     <groupId>io.aplomb</groupId>
     <artifactId>aplomb</artifactId>
-    <version>1.0.0-rc3</version>
+    <version>1.0.0-rc4</version>
     <packaging>pom</packaging>
 
     <name>Aplomb</name>

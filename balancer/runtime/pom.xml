@@ -5,7 +5,7 @@
     <parent>
         <groupId>io.aplomb</groupId>
         <artifactId>aplomb</artifactId>
-        <version>1.0.0-rc3</version>
+        <version>1.0.0-rc4</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
 

@@ -222,7 +222,7 @@ public final class FakePlatform implements Platform {
                     new MachineStatus(
                             name,
                             true,
-                            "1.0.0-rc3",
+                            "1.0.0-rc4",
                             balancer ? 8 : 1,
                             Math.round(100 * (1.2 + Math.sin(atS / 20))) / 100.0,
                             16L << 30,
