@@ -1,6 +1,7 @@
 package io.aplomb.lab.cli;
 
 import io.aplomb.base.command.Arguments;
+import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.apply.Source;
 import io.aplomb.platform.cli.Invocation;
 import io.aplomb.platform.cli.PlatformBackup;
@@ -38,6 +39,10 @@ record StagingRefresh(LabPlatforms platforms) {
         Source source = invocation.lab().isPresent() ? opened.checked() : opened.complete();
         Platform site = source.contents().main();
         Set<LabPart> parts = PlatformSpec.keptParts(command);
+        if (site.files().isPresent()) {
+            // The lab restores them, although a staging platform without backups needs no rsync.
+            Path _ = SystemPrograms.find("rsync", "rsync");
+        }
         try (TemporaryLab lab = TemporaryLab.reserve(platforms, LAB)) {
             Path archive = lab.sibling("zip");
             archive.toFile().deleteOnExit();

@@ -72,7 +72,7 @@ public record LocalFiles(Set<Artifact> artifacts, Map<String, String> texts) {
     }
 
     /** Returns the copy of the entry's certificate, if that is a local file. */
-    Optional<Artifact> certificate(Entry entry) {
+    public Optional<Artifact> certificate(Entry entry) {
         return artifacts.stream()
                 .filter(copy ->
                         entry.certificate().equals(Optional.of(copy.source()))

@@ -38,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -145,7 +144,10 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
         Artifact present = files();
         Platform site = last.site(self()).orElseThrow();
         FileList files =
-                FileList.scan(tree, HashCache.none()).without(certificate(site, present, tree));
+                withoutCertificate(
+                        FileList.scan(tree, HashCache.none()),
+                        last.files().certificate(site.entry()),
+                        present);
         HtaccessFiles rules = new HtaccessFiles(application, files);
         rules.require();
         Stream.concat(files.warnings().stream(), rules.warnings().stream())
@@ -202,15 +204,22 @@ public record ApplicationChange(Cluster cluster, String name, Consumer<String> o
                         : "Released %s.".formatted(name));
     }
 
-    /** Returns the place that the entry's certificate would have in other files of a copy. */
-    private static Set<Path> certificate(Platform site, Artifact copy, SourceTree tree) {
-        Path source = Path.of(copy.source()).normalize();
-        return site.entry().certificate().stream()
-                .map(name -> Path.of(name).normalize())
-                .filter(file ->
-                        source.toString().isEmpty() ? !file.isAbsolute() : file.startsWith(source))
-                .map(file -> tree.path().resolve(source.relativize(file)).normalize())
-                .collect(Collectors.toSet());
+    /** The entry's certificate may lie among the files of a copy, as it did for {@code apply}. */
+    private static FileList withoutCertificate(
+            FileList files, Optional<Artifact> certificate, Artifact copy) throws IOException {
+        if (certificate.isEmpty()) {
+            return files;
+        }
+        Path root = Path.of("/");
+        Path relative =
+                root.resolve(copy.source())
+                        .normalize()
+                        .relativize(root.resolve(certificate.get().source()).normalize());
+        return files.withoutCertificate(
+                files.tree().path().resolve(relative).normalize(),
+                String.join(
+                        "",
+                        files.texts(certificate.get().name(), FileList.MAX_KEY_BYTES).values()));
     }
 
     /** The next rebuild would give these files to every application that names their path. */

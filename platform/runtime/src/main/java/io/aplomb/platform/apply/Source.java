@@ -348,11 +348,15 @@ public record Source(
                 SourceTree tree = tree(name);
                 known =
                         FileList.scan(
-                                        tree,
-                                        tree.filtered()
-                                                ? HashCache.of(tree.path(), System.getenv())
-                                                : HashCache.none())
-                                .without(certificates());
+                                tree,
+                                tree.filtered()
+                                        ? HashCache.of(tree.path(), System.getenv())
+                                        : HashCache.none());
+                for (Path each : certificates()) {
+                    known =
+                            known.withoutCertificate(
+                                    each, Files.readString(each, StandardCharsets.ISO_8859_1));
+                }
                 lists.put(path(name), known);
             }
             return known;
@@ -365,7 +369,9 @@ public record Source(
         for (Platform site : contents().sites()) {
             for (String name :
                     site.entry().certificate().filter(paths::containsKey).stream().toList()) {
-                files.add(path(name).toRealPath());
+                if (Files.isRegularFile(path(name))) {
+                    files.add(path(name).toRealPath());
+                }
             }
         }
         return files;

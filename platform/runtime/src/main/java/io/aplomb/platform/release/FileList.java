@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +31,11 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
     private static final int MAX_LISTED = 8;
 
     /** An exported key of the backups can contain a private key and the host keys of SSH. */
-    private static final int MAX_KEY_BYTES = 32 << 10;
+    public static final int MAX_KEY_BYTES = 32 << 10;
+
+    /** The second line of a private key. The first can be the same in many keys. */
+    private static final Pattern PRIVATE_KEY =
+            Pattern.compile("PRIVATE KEY-----\\s++\\S++\\s++([A-Za-z0-9+/]{32,})");
 
     /** Copies the lists. */
     public FileList {
@@ -43,29 +50,39 @@ public record FileList(SourceTree tree, List<Manifest.Entry> entries, List<Path>
         tree.walk(cache, entries::add, omitted::add);
         cache.save();
         FileList all = new FileList(tree, entries, omitted);
-        return tree.filtered() ? all.without(all.backupKeys()) : all;
+        // Administrators export a key where they run commands, and a web server may publish that.
+        return all.withoutKeys(Repository::isExported);
     }
 
-    /** Administrators export a key where they run commands, and a web server may publish that. */
-    private Set<Path> backupKeys() throws IOException {
+    /** Returns the list without a certificate, and without the files that have its key. */
+    public FileList withoutCertificate(Path file, String text) throws IOException {
+        Matcher key = PRIVATE_KEY.matcher(text);
+        FileList rest = without(Set.of(file));
+        return key.find() ? rest.withoutKeys(other -> other.contains(key.group(1))) : rest;
+    }
+
+    private FileList withoutKeys(Predicate<String> isKey) throws IOException {
         Set<Path> keys = new HashSet<>();
-        for (Map.Entry<String, String> each :
-                texts(this::mayBeBackupKey, MAX_KEY_BYTES).entrySet()) {
-            if (Repository.isExported(each.getValue())) {
-                keys.add(file(each.getKey()));
-            }
-        }
-        return keys;
+        texts(this::mayBeKey, MAX_KEY_BYTES)
+                .forEach((path, text) -> {
+                    if (isKey.test(text)) {
+                        keys.add(file(path));
+                    }
+                });
+        return without(keys);
     }
 
-    private boolean mayBeBackupKey(Manifest.Entry entry) {
+    private boolean mayBeKey(Manifest.Entry entry) {
         int slash = entry.path().lastIndexOf('/');
-        return entry.sizeBytes() <= MAX_KEY_BYTES
-                && (slash == tree.name().length() || (slash > 0 && entry.path().endsWith(".key")));
+        String name = entry.path().substring(slash + 1).toLowerCase(Locale.ROOT);
+        return tree.filtered()
+                && entry.sizeBytes() <= MAX_KEY_BYTES
+                && slash > 0
+                && (slash == tree.name().length() || name.contains("key") || name.endsWith(".pem"));
     }
 
     /** Returns the list without some files below the top of the tree, by their absolute paths. */
-    public FileList without(Set<Path> files) {
+    private FileList without(Set<Path> files) {
         Set<String> paths = new HashSet<>();
         for (Path file : files) {
             if (file.startsWith(tree.path()) && !file.equals(tree.path())) {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the certificate and the IPv6 address of an entry are applied. */
 class EntryTest {
-    private static final String PEM = "CERTIFICATE-----\nPRIVATE KEY-----\nconfidential";
+    private static final String KEY = "PRIVATE KEY-----\nMIIE\n" + "confidential".repeat(4);
+    private static final String PEM = "CERTIFICATE-----\n" + KEY;
 
     @TempDir private Path directory;
 
@@ -81,12 +82,13 @@ class EntryTest {
         Files.writeString(directory.resolve("web/site.pem"), "CERTIFICATE-----");
         assertThatThrownBy(() -> platform.apply(file)).hasMessageContaining("and its key");
         Files.writeString(directory.resolve("web/site.pem"), PEM);
+        Files.writeString(directory.resolve("web/site.key"), KEY);
         assertThat(platform.apply(file)).isNotEmpty();
         assertThat(
                         Source.read(directory.resolve("platform.yaml").toString())
                                 .files("web")
                                 .entries())
-                .noneMatch(entry -> entry.path().endsWith("site.pem"))
+                .noneMatch(entry -> entry.path().contains("site."))
                 .isNotEmpty();
     }
 

@@ -120,7 +120,7 @@ class IgnoredFilesTest {
     void keyOfTheBackups_isNeverReleased() throws IOException {
         String key = Json.write(new Repository("backups", "/backups", "secret", "", ""));
         write("backups.txt", key);
-        write("deploy/site.key", key);
+        write("deploy/Backup-Key.txt", key);
         write("jwt.key", "the application's own");
         write("package.json", "{\"name\": \"site\"}");
 
