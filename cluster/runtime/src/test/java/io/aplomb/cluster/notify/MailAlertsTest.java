@@ -59,7 +59,7 @@ class MailAlertsTest {
             cluster.up("n3");
             assertThat(server.next())
                     .contains("X-Aplomb-Status: recovered")
-                    .anyMatch(line -> line.contains("  node n3 is back online, after "));
+                    .anyMatch(line -> line.matches(".*  node n3 is back online, .* s after.*"));
             cluster.awaitDelivered("a/r");
             assertThat(server.isEmpty()).isTrue();
         }
