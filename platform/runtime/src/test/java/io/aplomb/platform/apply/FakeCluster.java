@@ -335,16 +335,6 @@ final class FakeCluster implements Cluster {
                 .toList();
     }
 
-    /** The command {@code ./strict} answers only its own page, and {@code ./slow} no balancer. */
-    private boolean passesCheck(String balancer, Instance instance) {
-        String text = balancerText(balancer);
-        Map<String, String> parameters = instance.definition().parameters();
-        return !text.contains("http-check send")
-                || !(parameters.containsValue("./slow")
-                        || (parameters.containsValue("./strict")
-                                && !text.contains(" uri " + instance.health().getPath() + " ")));
-    }
-
     private ServerStatus server(String balancer, String server, String address) {
         Long drainedMs = drainedAtMs.get(balancer + " " + server);
         // The server for a TCP port has the name of its instance, and another address.
@@ -353,7 +343,8 @@ final class FakeCluster implements Cluster {
                         .filter(each ->
                                 each.served().address().equals(address)
                                         || server.startsWith(each.id() + ":"))
-                        .anyMatch(each -> isHealthy(each) && passesCheck(balancer, each));
+                        .filter(each -> FakeChecks.passes(each, balancerText(balancer)))
+                        .anyMatch(this::isHealthy);
         boolean faulty =
                 instances.stream()
                         .anyMatch(each ->
