@@ -268,7 +268,7 @@ class SshTargetTest {
     }
 
     @Test
-    void plan_tellsTheNodeWhoseMissingPackagesAreNoObstacle() throws IOException {
+    void plan_passesTheMachinesThatLackPackagesToTheNode() throws IOException {
         Files.writeString(directory.resolve("n1"), "name n1\nhas python3\n" + RUNNING);
         Files.writeString(directory.resolve("192.0.2.12"), "name n2\n" + RUNNING);
 
