@@ -40,7 +40,7 @@ record StagingRefresh(LabPlatforms platforms) {
         Platform site = source.contents().main();
         Set<LabPart> parts = PlatformSpec.keptParts(command);
         if (site.files().isPresent()) {
-            // The lab restores them, although a staging platform without backups needs no rsync.
+            // The lab restores the shared files with rsync, which the staging file may not require.
             Path _ = SystemPrograms.find("rsync", "rsync");
         }
         try (TemporaryLab lab = TemporaryLab.reserve(platforms, LAB)) {

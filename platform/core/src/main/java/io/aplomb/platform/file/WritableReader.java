@@ -73,9 +73,7 @@ record WritableReader(YamlReader yaml, Value application) {
                 || (value + "/").contains("${FILES}/" + directory + "/");
     }
 
-    /**
-     * Tomcat serves a web archive but for two directories, also a directory that is linked into it.
-     */
+    /** Tomcat serves every directory, also a linked one, except WEB-INF and META-INF. */
     private void checkPublic(Value tomcat, List<String> shared) {
         List<String> published =
                 tomcat.texts("public").stream().map(WritableReader::normalized).toList();

@@ -331,7 +331,7 @@ public final class Applier {
         cluster.local().update(RunValue.REVISIONS, known -> known.with(revision));
         cluster.local().update(RunValue.ROLLBACK, _ -> Rollback.NONE);
         new Definitions(cluster).removeFormerSecrets();
-        // No resource names the builds of a partial plan, in which the masking commands run.
+        // The masking commands run after a partial plan, in builds that no resource refers to.
         if (!plan.changes().isEmpty() && !plan.isPartial()) {
             changes().prune(before);
         }

@@ -27,7 +27,7 @@ public final class ServerHealth {
      */
     static final int RAMP_STEPS = 16;
 
-    /** With {@code max-inter}, the checks keep a server busy for one part in this many. */
+    /** With {@code max-inter}, the interval is at least this multiple of a check's duration. */
     private static final int IDLE_FACTOR = 20;
 
     private final HealthSettings settings;
@@ -40,7 +40,7 @@ public final class ServerHealth {
     private long errorLimitsReached;
     private long lastCheckMs;
 
-    /** The shorter of the last two durations, so that one slow check delays none. */
+    /** The shorter of the last two durations, so that a single slow check has no effect. */
     private long usualCheckMs;
 
     /** Creates the initial state of a server. */
