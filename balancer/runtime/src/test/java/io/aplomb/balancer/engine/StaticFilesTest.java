@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Polling;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.SiteClient;
+import io.aplomb.testkit.SlowTest;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -110,6 +111,7 @@ class StaticFilesTest {
         }
     }
 
+    @SlowTest
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
     void file_overTls_isSentWholeOrInPartAndClosedAfterAnAbort(HttpClient.Version version)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.aplomb.api.notify.Notification;
 import io.aplomb.testkit.NamedTlsServer;
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -22,6 +23,7 @@ class CertificateNameTest {
 
     @TempDir private Path files;
 
+    @SlowTest
     @ParameterizedTest
     @CsvSource({"dns:localhost, true", "dns:other.test, false"})
     void mail_needsAMatchingDnsName(String alternativeName, boolean accepted) throws Exception {
@@ -48,6 +50,7 @@ class CertificateNameTest {
         }
     }
 
+    @SlowTest
     @ParameterizedTest
     @CsvSource({"dns:localhost, true", "dns:other.test, false"})
     void webhook_needsAMatchingDnsName(String alternativeName, boolean accepted) throws Exception {

@@ -2,6 +2,7 @@ package io.aplomb.host.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SlowTest;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,12 +67,14 @@ class TerminalRelayTest {
                 .doesNotContain("has terminal", "\033");
     }
 
+    @SlowTest
     @Test
     void backgroundJob_isNotStoppedForItsInput() throws Exception {
         assertThat(run(">file & wait $!")).contains("errors");
         assertThat(directory.resolve("file")).hasContent("output \033[21t");
     }
 
+    @SlowTest
     @Test
     void redirectedOutput_staysExact_andTheOtherStreamsAreStillRelayed() throws Exception {
         assertThat(run(">file")).contains("errors").doesNotContain("has terminal", "\033");

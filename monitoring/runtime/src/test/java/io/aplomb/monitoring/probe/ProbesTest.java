@@ -9,6 +9,7 @@ import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import io.aplomb.testkit.SystemTest;
 import io.aplomb.testkit.Wire;
 import java.io.BufferedReader;
@@ -262,6 +263,7 @@ final class ProbesTest {
         }
     }
 
+    @SlowTest
     @ParameterizedTest
     @CsvSource({"dns:localhost, 0", "dns:other.test, 1", "email:localhost, 1"})
     void certificate_matchesByItsHostNamesOnly(

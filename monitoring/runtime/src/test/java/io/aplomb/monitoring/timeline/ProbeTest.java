@@ -8,6 +8,7 @@ import io.aplomb.monitoring.timeline.ProbeSeries.Transition;
 import io.aplomb.testkit.NamedTlsServer;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,7 @@ class ProbeTest {
         assertThat(nobody.probe(1_000)).hasValue("Connection refused");
     }
 
+    @SlowTest
     @ParameterizedTest
     @CsvSource({"dns:localhost, true", "dns:other.test, false"})
     void https_needsACertificateForTheHost(

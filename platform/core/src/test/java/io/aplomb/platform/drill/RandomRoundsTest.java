@@ -8,6 +8,7 @@ import io.aplomb.platform.drill.Round.Task;
 import io.aplomb.platform.file.PlatformReader;
 import io.aplomb.platform.model.Platform;
 import io.aplomb.testkit.Seeds;
+import io.aplomb.testkit.SlowTest;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -140,6 +141,7 @@ class RandomRoundsTest {
         }
     }
 
+    @SlowTest
     @Test
     void longDrill_hasEveryConditionOfItsEngines_andRoundsWithoutOne() {
         assertThat(conditions(FULL.replace("postgresql", "mariadb"), true))

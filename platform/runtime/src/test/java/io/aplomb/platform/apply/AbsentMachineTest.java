@@ -7,6 +7,7 @@ import io.aplomb.platform.plan.Backlog;
 import io.aplomb.platform.plan.Health;
 import io.aplomb.platform.plan.RunValue;
 import io.aplomb.testkit.Seeds;
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,6 +150,7 @@ class AbsentMachineTest {
                 .contains("update haproxy.cfg on n2, n1");
     }
 
+    @SlowTest
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -3,6 +3,7 @@ package io.aplomb.platform.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aplomb.testkit.SlowTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +66,7 @@ class AlertsTest {
                 .contains("The changes have been rolled back");
     }
 
+    @SlowTest
     @Test
     void furtherOrReplacedMachine_isNoRelease() throws Exception {
         String one = FakePlatform.FILE.replace("web: {on: [n1, n2]", "web: {on: [n1]");

@@ -14,6 +14,7 @@ import io.aplomb.platform.plan.Step;
 import io.aplomb.sites.model.Item;
 import io.aplomb.storage.backup.JobSpec;
 import io.aplomb.testkit.Seeds;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -405,6 +406,7 @@ recovery-site: {name: far, machines: {r1: 198.51.100.1}, address: 198.51.100.100
         }
     }
 
+    @SlowTest
     @Test
     void mainSiteWithAllData_killedAfterAnyChange_isFinishedByTheNext() throws Exception {
         assertEachKillIsRepaired(() -> {

@@ -14,6 +14,7 @@ import io.aplomb.platform.plan.Revision;
 import io.aplomb.platform.plan.WrittenFiles;
 import io.aplomb.platform.release.SourceTree;
 import io.aplomb.testkit.Seeds;
+import io.aplomb.testkit.SlowTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -548,6 +549,7 @@ class DeploymentTest {
         assertThat(cluster.log).isEmpty();
     }
 
+    @SlowTest
     @Test
     void dependencies_followOnlyTheirInputs_andABuildOnlyItsVariables() throws Exception {
         String yaml =

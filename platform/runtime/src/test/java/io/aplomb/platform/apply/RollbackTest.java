@@ -293,6 +293,7 @@ class RollbackTest {
                 .hasMessageEndingWith("whose plan is:\n  update haproxy.cfg on n2");
     }
 
+    @SlowTest
     @Test
     void faultyVersion_killedAtAnyChange_isRefusedByTheRepetition() throws Exception {
         String faulty = FILE.replace("./server", "./faulty");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.platform.model.LogServer;
 import io.aplomb.testkit.NamedTlsServer;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -79,6 +80,7 @@ class LogForwarderTest {
         return START_US + second * SECOND_US + LogForwarder.DELAY_US;
     }
 
+    @SlowTest
     @Test
     void server_getsEachLineOnce_afterItsAbsenceARotationAndARestart_ifItsCertificateIsValid()
             throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.host.process.SystemPrograms;
 import io.aplomb.platform.compile.LogFiles;
+import io.aplomb.testkit.SlowTest;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,6 +83,7 @@ class LogsTest {
         }
     }
 
+    @SlowTest
     @Test
     void rotation_losesNoLine_whileTheProgramWrites() throws Exception {
         int count = 30_000;

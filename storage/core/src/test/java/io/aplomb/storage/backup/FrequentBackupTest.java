@@ -2,6 +2,7 @@ package io.aplomb.storage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.SlowTest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,7 @@ final class FrequentBackupTest {
         return RestorePoint.of(job, List.of(), OptionalLong.of(timeMs)).orElseThrow();
     }
 
+    @SlowTest
     @Test
     void retention_afterFiveWeeks_hasEachRecentBackupAndTheLastOfHoursDaysAndWeeks() {
         Job job = FILES;
@@ -98,6 +100,7 @@ final class FrequentBackupTest {
                 .containsExactly(21L, 14L, 7L, 6L, 5L, 4L, 3L, 2L);
     }
 
+    @SlowTest
     @Test
     void retention_keepsTheBackupsAroundTheLargestDeletions_untilTheOldestBackupIsLater() {
         Job job = FILES;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.system.structure.CallGraph.Body;
 import io.aplomb.system.structure.CallGraph.Method;
+import io.aplomb.testkit.SlowTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -68,6 +69,7 @@ class ClientPortabilityTest {
         return found;
     }
 
+    @SlowTest
     @Test
     void client_onEveryPath_needsNothingOfLinux() {
         CallGraph graph = new CallGraph(ROOTS, ClientPortabilityTest::asksForLinux);
@@ -78,6 +80,7 @@ class ClientPortabilityTest {
         assertThat(violations(graph)).isEmpty();
     }
 
+    @SlowTest
     @Test
     void commands_ofAMachine_areFoundToNeedLinux() {
         CallGraph graph =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.linux.ProcessTable;
 import io.aplomb.testkit.Polling;
+import io.aplomb.testkit.SlowTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,6 +94,7 @@ class ProxyProcessTest {
                 daemon::toString);
     }
 
+    @SlowTest
     @Test
     void daemon_byConfiguration_staysInTheForegroundWithDb() throws Exception {
         Process parent = start("daemon", "-f", "a.cfg");
