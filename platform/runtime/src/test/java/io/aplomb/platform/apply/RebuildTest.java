@@ -164,12 +164,9 @@ class RebuildTest {
                         "run web.mask");
         assertThat(Instance.all(new Observer(cluster).cib())).isEmpty();
         Source source = Source.read(directory.resolve("platform.yaml").toString());
-        String place =
-                source.compile(source.contents().main())
-                        .masks()
-                        .getFirst()
-                        .parameters()
-                        .get("directory");
+        Map<String, String> mask =
+                source.compile(source.contents().main()).masks().getFirst().parameters();
+        String place = Objects.requireNonNull(mask.get("directory"));
         assertThat(cluster.releases)
                 .anyMatch(each -> place.contains(each.substring("n1 ".length())));
     }
