@@ -17,6 +17,15 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
     private static final Pattern INTERVAL = Pattern.compile(":(\\d+)(?:-(\\d+))?(?=[:,]|$)");
     private static final String ALL_NUMBERS = ":1-" + (Long.MAX_VALUE - 1);
 
+    /** The recipient's number for every error of the donor. */
+    private static final int ER_CLONE_DONOR = 3862;
+
+    private static final int CLONE_ATTEMPTS = 4;
+
+    /** The replication account sees the clones of other replicas, but not that of a backup. */
+    private static final String IS_DONOR =
+            "EXISTS (SELECT 1 FROM information_schema.processlist WHERE command = 'clone')";
+
     /** Returns the number of transactions in a GTID set. */
     static long count(String gtids) {
         return INTERVAL.matcher(gtids)
@@ -309,17 +318,42 @@ record MysqlDialect(Installation installation, DataDirectory data) implements Di
                     "SET GLOBAL clone_ssl_ca = "
                             + upstream.authority().map(Session::literal).orElse("DEFAULT"),
                     "SET GLOBAL clone_valid_donor_list = "
-                            + Session.literal(upstream.address() + ":" + upstream.port()),
-                    "CLONE INSTANCE FROM %s@%s:%d IDENTIFIED BY %s DATA DIRECTORY = %s REQUIRE SSL"
-                            .formatted(
-                                    Accounts.REPLICATION,
-                                    Session.literal(upstream.address()),
-                                    upstream.port(),
-                                    Session.literal(upstream.password()),
-                                    Session.literal(copy.toString())));
+                            + Session.literal(upstream.address() + ":" + upstream.port()));
+            cloneInTurn(upstream, primary, session, copy);
         }
         new DataDirectory(installation.account(), copy).write(Marker.INITIAL_GTIDS, "");
         return copy;
+    }
+
+    /**
+     * A donor serves one clone at a time (manual, "Clone Plugin Limitations"), and the replicas of
+     * a new set all begin at once. Those that it refuses wait for the end of the other's clone.
+     */
+    private void cloneInTurn(Upstream upstream, Session primary, Session local, Path copy)
+            throws IOException, InterruptedException {
+        String statement =
+                "CLONE INSTANCE FROM %s@%s:%d IDENTIFIED BY %s DATA DIRECTORY = %s REQUIRE SSL"
+                        .formatted(
+                                Accounts.REPLICATION,
+                                Session.literal(upstream.address()),
+                                upstream.port(),
+                                Session.literal(upstream.password()),
+                                Session.literal(copy.toString()));
+        for (int attempt = 1; ; attempt++) {
+            Poll poll = new Poll(Instance.LONG_LIMIT);
+            while (primary.holds(IS_DONOR)) {
+                poll.pauseOrFail("the primary is busy with another clone");
+            }
+            try {
+                local.execute(statement);
+                return;
+            } catch (IOException failed) {
+                if (Session.errorNumber(failed) != ER_CLONE_DONOR || attempt == CLONE_ATTEMPTS) {
+                    throw failed;
+                }
+                installation.account().removeDirectory(copy, Instance.LONG_LIMIT);
+            }
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.databases.model.Engine;
+import io.aplomb.databases.model.Member;
 import io.aplomb.databases.model.Option;
 import io.aplomb.databases.model.Settings;
 import io.aplomb.testkit.RequiredTool;
@@ -57,6 +58,33 @@ final class MysqlServerSoak extends EngineScenarios {
     @Test
     void aTableThatNeedsTheLaxMode_isAppliedWithoutAClone() throws Exception {
         StrictModeScenario.run(this);
+    }
+
+    /** The table makes each clone last long enough for the two to overlap. */
+    @Test
+    void bothReplicasAreClonedAtOnce() throws Exception {
+        try (Session client = primary().client()) {
+            client.execute("CREATE TABLE app.large (id SERIAL PRIMARY KEY, content LONGBLOB)");
+            for (int i = 0; i < 20; i++) {
+                client.execute("INSERT INTO app.large (content) VALUES (REPEAT('x', 10000000))");
+            }
+        }
+        FutureTask<Boolean> other =
+                new FutureTask<>(() -> {
+                    follow(replicas().getFirst(), true, Member.Request.CLONE);
+                    return true;
+                });
+        Thread.ofPlatform().start(other);
+
+        follow(replicas().getLast(), true, Member.Request.CLONE);
+
+        other.get();
+        for (TestNode each : replicas()) {
+            awaitValue(each, "SELECT COUNT(*) FROM app.large", "20");
+        }
+        try (Session client = primary().client()) {
+            client.execute("DROP TABLE app.large");
+        }
     }
 
     /** The receiver is likely to stop inside a transaction in one of the rounds. */

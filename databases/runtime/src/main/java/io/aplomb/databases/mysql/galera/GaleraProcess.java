@@ -237,18 +237,22 @@ final class GaleraProcess {
     /**
      * Returns the servers from which a node may get its data, in the order of preference. A final
      * comma allows any other, such as the writer, so it is omitted while a replica has wrong data.
+     *
+     * <p>The writer comes before a replica that is still joining. That one will lack the write sets
+     * from the time of its own transfer, and a node that gets its data then leaves the cluster.
      */
     static String donors(ReplicaSet set, String joiner) {
         List<Member> others =
                 set.replicas().stream().filter(each -> !each.node().equals(joiner)).toList();
         String sound =
                 others.stream()
-                        .filter(each -> !each.has(Effect.RISKS_WRITES))
+                        .filter(each -> each.isAttached() && !each.has(Effect.RISKS_WRITES))
                         .map(each -> each.node() + ",")
                         .collect(Collectors.joining());
-        return others.stream().anyMatch(each -> each.has(Effect.RISKS_WRITES))
-                ? sound + set.primary()
-                : sound;
+        if (others.stream().anyMatch(each -> each.has(Effect.RISKS_WRITES))) {
+            return sound + set.primary();
+        }
+        return sound.isEmpty() ? set.primary() + "," : sound;
     }
 
     private void start(Optional<Position> position, List<String> options)

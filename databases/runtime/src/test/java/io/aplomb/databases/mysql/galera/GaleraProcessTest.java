@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the choice of the donors. The writer is "a". */
 final class GaleraProcessTest {
+    private static final Member.Status STREAMING =
+            new Member.Status(Member.State.STREAMING, 1, 1, ServerProblems.NONE);
+
     private static final ReplicaSet SET =
             ReplicaSet.create(
                     new Settings("db", Engine.GALERA, Map.of()),
@@ -23,7 +26,7 @@ final class GaleraProcessTest {
                                     new Member(
                                             node,
                                             Member.Tags.DEFAULT,
-                                            Member.Status.UNKNOWN,
+                                            STREAMING,
                                             Member.Request.NONE))
                             .toList());
 
@@ -38,6 +41,15 @@ final class GaleraProcessTest {
 
         assertThat(GaleraProcess.donors(one, "b")).isEqualTo("d,a");
         assertThat(GaleraProcess.donors(differing(one, "d"), "b")).isEqualTo("a");
+    }
+
+    @Test
+    void donors_preferTheWriter_toAReplicaThatIsJoiningToo() {
+        ReplicaSet set =
+                SET.withMember("c", each -> each.with(Member.State.JOINING))
+                        .withMember("d", each -> each.with(Member.Status.UNKNOWN));
+
+        assertThat(GaleraProcess.donors(set, "b")).isEqualTo("a,");
     }
 
     private static ReplicaSet differing(ReplicaSet set, String node) {
